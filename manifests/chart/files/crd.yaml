@@ -295,11 +295,6 @@ spec:
                     them out'
                   rule: '!has(self.join) || !has(self.allocations) || size(self.allocations)
                     == 0'
-                - fieldPath: .join
-                  message: 'the chain of a network cannot change: create another network
-                    to join another chain'
-                  rule: has(self.join) == has(oldSelf.join) && (!has(self.join) ||
-                    self.join.genesisHash == oldSelf.join.genesisHash)
                 - fieldPath: .blockInterval
                   message: blockInterval must be from 1s to 1h
                   rule: duration(self.blockInterval.replace(' ', '')) >= duration('1s')
@@ -323,31 +318,6 @@ spec:
                   message: 'the genesis of the joined chain decides firstRuleSet:
                     leave it out'
                   rule: '!has(self.join) || !has(self.firstRuleSet)'
-                - fieldPath: .admission
-                  message: admission cannot change once the network exists
-                  rule: 'has(self.admission) ? (has(oldSelf.admission) ? self.admission
-                    == oldSelf.admission : self.admission in [''Closed'', ''Endorsed''])
-                    : (!has(oldSelf.admission) || oldSelf.admission in [''Closed'',
-                    ''Endorsed''])'
-                - fieldPath: .network
-                  message: network cannot change once the network exists
-                  rule: self.network == oldSelf.network
-                - fieldPath: .blockInterval
-                  message: blockInterval cannot change once the network exists
-                  rule: duration(self.blockInterval.replace(' ', '')) == duration(oldSelf.blockInterval.replace('
-                    ', ''))
-                - fieldPath: .genesisTime
-                  message: genesisTime cannot change once the network exists
-                  rule: has(self.genesisTime) == has(oldSelf.genesisTime) && (!has(self.genesisTime)
-                    || self.genesisTime == oldSelf.genesisTime)
-                - fieldPath: .allocations
-                  message: allocations cannot change once the network exists
-                  rule: '(has(self.allocations) ? self.allocations : []) == (has(oldSelf.allocations)
-                    ? oldSelf.allocations : [])'
-                - fieldPath: .fundingSecret
-                  message: fundingSecret cannot change once the network exists
-                  rule: has(self.fundingSecret) == has(oldSelf.fundingSecret) && (!has(self.fundingSecret)
-                    || self.fundingSecret == oldSelf.fundingSecret)
               console:
                 default:
                   enabled: false
@@ -551,6 +521,17 @@ spec:
                     of controllers'
                   rule: '!has(self.annotations) || self.annotations.all(k, k.matches(''^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
                     && !k.matches(''^((time-coin[.]io|(apps|batch|kubectl|statefulset|topology)[.]kubernetes[.]io)/.*|app[.]kubernetes[.]io/(name|managed-by)|controller-revision-hash|pod-template-hash|controller-uid|job-name)$''))'
+              logLevel:
+                description: Log level of all nodes. Changing it restarts nothing.
+                  It overrides TIME_LOG_LEVEL, which applies again once the field
+                  is removed. Images before 1.8.0 ignore it.
+                enum:
+                - Debug
+                - Error
+                - Info
+                - Trace
+                - Warn
+                type: string
               masternodes:
                 description: 'Pools of identical masternodes: at least three masternodes
                   in total, or one with chain.join.'
@@ -2295,32 +2276,6 @@ spec:
                 on Mainnet
               rule: 'self.masternodes.all(p, !has(p.collateralAddress) || p.collateralAddress.startsWith(self.chain.network
                 == ''Mainnet'' ? ''TIME1'' : ''TIME0''))'
-            - fieldPath: .masternodes
-              message: 'tier of a pool cannot change: its collateral is on the chain;
-                add a pool and shrink this one'
-              rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
-                || p.tier == o.tier))
-            - fieldPath: .masternodes
-              message: 'rewardAddress of a pool cannot change: its masternodes are
-                registered on the chain with it; add a pool with the new address and
-                shrink this one'
-              rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
-                || (has(p.rewardAddress) == has(o.rewardAddress) && (!has(p.rewardAddress)
-                || p.rewardAddress == o.rewardAddress))))
-            - fieldPath: .masternodes
-              message: 'collateralAddress of a pool cannot be added, changed or removed:
-                the chain has the owner of its collateral; add a pool with the new
-                address and shrink this one'
-              rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
-                || (has(p.collateralAddress) == has(o.collateralAddress) && (!has(p.collateralAddress)
-                || p.collateralAddress == o.collateralAddress))))
-            - fieldPath: .masternodes
-              message: 'storageClassName of a pool cannot change: add a pool with
-                the new class and shrink this one'
-              rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
-                || (has(p.storage.storageClassName) == has(o.storage.storageClassName)
-                && (!has(p.storage.storageClassName) || p.storage.storageClassName
-                == o.storage.storageClassName))))
             - message: loadBalancerSourceRanges needs type LoadBalancer
               rule: (self.rpc.service.type == 'LoadBalancer' || !has(self.rpc.service.loadBalancerSourceRanges))
                 && (self.p2p.service.type == 'LoadBalancer' || !has(self.p2p.service.loadBalancerSourceRanges))
@@ -2627,6 +2582,10 @@ spec:
                     description: Established of expected, such as 6/6.
                     type: string
                 type: object
+              correctable:
+                description: True while the operator refuses to create the network.
+                  Every field of the spec may then change, also an immutable one.
+                type: boolean
               failedRevision:
                 description: Revision that failed. It is not retried until the spec
                   changes.
@@ -3336,6 +3295,76 @@ spec:
             52 characters at most: shorten metadata.name or the pool''s name'
           rule: self.spec.masternodes.all(p, size(self.metadata.name) + size(p.name)
             + size(string(p.replicas)) + 2 <= 52)
+        - fieldPath: .spec.chain.join
+          message: 'the chain of a network cannot change: create another network to
+            join another chain'
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (has(self.spec.chain.join) == has(oldSelf.spec.chain.join) && (!has(self.spec.chain.join)
+            || self.spec.chain.join.genesisHash == oldSelf.spec.chain.join.genesisHash))
+        - fieldPath: .spec.chain.admission
+          message: admission cannot change once the network exists
+          rule: '(has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (has(self.spec.chain.admission) ? (has(oldSelf.spec.chain.admission)
+            ? self.spec.chain.admission == oldSelf.spec.chain.admission : self.spec.chain.admission
+            in [''Closed'', ''Endorsed'']) : (!has(oldSelf.spec.chain.admission) ||
+            oldSelf.spec.chain.admission in [''Closed'', ''Endorsed'']))'
+        - fieldPath: .spec.chain.network
+          message: network cannot change once the network exists
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (self.spec.chain.network == oldSelf.spec.chain.network)
+        - fieldPath: .spec.chain.blockInterval
+          message: blockInterval cannot change once the network exists
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (duration(self.spec.chain.blockInterval.replace(' ', '')) == duration(oldSelf.spec.chain.blockInterval.replace('
+            ', '')))
+        - fieldPath: .spec.chain.genesisTime
+          message: genesisTime cannot change once the network exists
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (has(self.spec.chain.genesisTime) == has(oldSelf.spec.chain.genesisTime)
+            && (!has(self.spec.chain.genesisTime) || self.spec.chain.genesisTime ==
+            oldSelf.spec.chain.genesisTime))
+        - fieldPath: .spec.chain.allocations
+          message: allocations cannot change once the network exists
+          rule: '(has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || ((has(self.spec.chain.allocations) ? self.spec.chain.allocations :
+            []) == (has(oldSelf.spec.chain.allocations) ? oldSelf.spec.chain.allocations
+            : []))'
+        - fieldPath: .spec.chain.fundingSecret
+          message: fundingSecret cannot change once the network exists
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (has(self.spec.chain.fundingSecret) == has(oldSelf.spec.chain.fundingSecret)
+            && (!has(self.spec.chain.fundingSecret) || self.spec.chain.fundingSecret
+            == oldSelf.spec.chain.fundingSecret))
+        - fieldPath: .spec.masternodes
+          message: 'tier of a pool cannot change: its collateral is on the chain;
+            add a pool and shrink this one'
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (oldSelf.spec.masternodes.all(o, self.spec.masternodes.all(p, p.name
+            != o.name || p.tier == o.tier)))
+        - fieldPath: .spec.masternodes
+          message: 'rewardAddress of a pool cannot change: its masternodes are registered
+            on the chain with it; add a pool with the new address and shrink this
+            one'
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (oldSelf.spec.masternodes.all(o, self.spec.masternodes.all(p, p.name
+            != o.name || (has(p.rewardAddress) == has(o.rewardAddress) && (!has(p.rewardAddress)
+            || p.rewardAddress == o.rewardAddress)))))
+        - fieldPath: .spec.masternodes
+          message: 'collateralAddress of a pool cannot be added, changed or removed:
+            the chain has the owner of its collateral; add a pool with the new address
+            and shrink this one'
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (oldSelf.spec.masternodes.all(o, self.spec.masternodes.all(p, p.name
+            != o.name || (has(p.collateralAddress) == has(o.collateralAddress) &&
+            (!has(p.collateralAddress) || p.collateralAddress == o.collateralAddress)))))
+        - fieldPath: .spec.masternodes
+          message: 'storageClassName of a pool cannot change: add a pool with the
+            new class and shrink this one'
+          rule: (has(oldSelf.status) && has(oldSelf.status.correctable) && oldSelf.status.correctable)
+            || (oldSelf.spec.masternodes.all(o, self.spec.masternodes.all(p, p.name
+            != o.name || (has(p.storage.storageClassName) == has(o.storage.storageClassName)
+            && (!has(p.storage.storageClassName) || p.storage.storageClassName ==
+            o.storage.storageClassName)))))
     served: true
     storage: true
     subresources:

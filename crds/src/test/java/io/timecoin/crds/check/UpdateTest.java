@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,32 @@ class UpdateTest {
             })
     void refuses(String field, String value, String problem) {
         assertThat(problems(CHECKER.checkUpdate(old(), with(field, value)))).containsExactly(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            value = {
+                "/spec/chain/blockInterval ~ 3s",
+                "/spec/chain/genesisTime ~ 2026-11-01T00:00:00Z",
+                "/spec/chain/allocations ~ [{address: TIME0111111111111111111111111111111111, amount: '1'}]",
+                "/spec/chain/admission ~ Free",
+                "/spec/chain/fundingSecret ~ coins",
+                "/spec/masternodes/1/tier ~ Silver",
+                "/spec/masternodes/1/rewardAddress ~ TIME0111111111111111111111111111111111",
+                "/spec/masternodes/1/collateralAddress ~ TIME0111111111111111111111111111111111",
+                "/spec/masternodes/0/storage ~ {size: 10Gi, storageClassName: slow}"
+            })
+    void anImmutableFieldChangesOnlyWhileTheStoredStatusAllowsIt(String field, String value) {
+        TimeNetwork stored = old();
+        ObjectNode claimingIt = with(field, value);
+        claimingIt.putObject("status").put("correctable", true);
+
+        stored.setStatus(TimeNetworkStatus.builder().build());
+        assertThat(problems(CHECKER.checkUpdate(stored, claimingIt))).singleElement().asString().contains("cannot");
+
+        stored.setStatus(TimeNetworkStatus.builder().correctable(true).build());
+        assertThat(problems(CHECKER.checkUpdate(stored, with(field, value)))).isEmpty();
     }
 
     /** The rules cannot see whether the claims have grown. */

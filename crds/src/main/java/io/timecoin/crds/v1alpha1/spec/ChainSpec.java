@@ -41,11 +41,6 @@ import org.jspecify.annotations.Nullable;
         message = "the genesis of the joined chain decides allocations: leave them out")
 @ValidationRule(
         value =
-                "has(self.join) == has(oldSelf.join) && (!has(self.join) || self.join.genesisHash == oldSelf.join.genesisHash)",
-        fieldPath = ".join",
-        message = "the chain of a network cannot change: create another network to join another chain")
-@ValidationRule(
-        value =
                 "duration(self.blockInterval.replace(' ', '')) >= duration('1s') && duration(self.blockInterval.replace(' ', '')) <= duration('1h')",
         fieldPath = ".blockInterval",
         message = "blockInterval must be from 1s to 1h")
@@ -67,35 +62,6 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.join) || !has(self.firstRuleSet)",
         fieldPath = ".firstRuleSet",
         message = "the genesis of the joined chain decides firstRuleSet: leave it out")
-// Closed and Endorsed are what an omitted admission can mean, so they may be written out or left out.
-@ValidationRule(
-        value =
-                "has(self.admission) ? (has(oldSelf.admission) ? self.admission == oldSelf.admission : self.admission in ['Closed', 'Endorsed']) : (!has(oldSelf.admission) || oldSelf.admission in ['Closed', 'Endorsed'])",
-        fieldPath = ".admission",
-        message = "admission cannot change once the network exists")
-@ValidationRule(
-        value = "self.network == oldSelf.network",
-        fieldPath = ".network",
-        message = "network cannot change once the network exists")
-@ValidationRule(
-        value = "duration(self.blockInterval.replace(' ', '')) == duration(oldSelf.blockInterval.replace(' ', ''))",
-        fieldPath = ".blockInterval",
-        message = "blockInterval cannot change once the network exists")
-@ValidationRule(
-        value =
-                "has(self.genesisTime) == has(oldSelf.genesisTime) && (!has(self.genesisTime) || self.genesisTime == oldSelf.genesisTime)",
-        fieldPath = ".genesisTime",
-        message = "genesisTime cannot change once the network exists")
-@ValidationRule(
-        value =
-                "(has(self.allocations) ? self.allocations : []) == (has(oldSelf.allocations) ? oldSelf.allocations : [])",
-        fieldPath = ".allocations",
-        message = "allocations cannot change once the network exists")
-@ValidationRule(
-        value =
-                "has(self.fundingSecret) == has(oldSelf.fundingSecret) && (!has(self.fundingSecret) || self.fundingSecret == oldSelf.fundingSecret)",
-        fieldPath = ".fundingSecret",
-        message = "fundingSecret cannot change once the network exists")
 public record ChainSpec(
         @JsonPropertyDescription(
                         "Network type, which sets the ports and the address prefix. Either type is a chain of its own, not the public TIME Coin chain.")

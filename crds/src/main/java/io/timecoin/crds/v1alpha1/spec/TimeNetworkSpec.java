@@ -59,27 +59,6 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".masternodes",
         message = "collateralAddress begins with TIME0 on Testnet and with TIME1 on Mainnet")
 @ValidationRule(
-        value = "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || p.tier == o.tier))",
-        fieldPath = ".masternodes",
-        message = "tier of a pool cannot change: its collateral is on the chain; add a pool and shrink this one")
-@ValidationRule(
-        value =
-                "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || (has(p.rewardAddress) == has(o.rewardAddress) && (!has(p.rewardAddress) || p.rewardAddress == o.rewardAddress))))",
-        fieldPath = ".masternodes",
-        message =
-                "rewardAddress of a pool cannot change: its masternodes are registered on the chain with it; add a pool with the new address and shrink this one")
-@ValidationRule(
-        value =
-                "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || (has(p.collateralAddress) == has(o.collateralAddress) && (!has(p.collateralAddress) || p.collateralAddress == o.collateralAddress))))",
-        fieldPath = ".masternodes",
-        message =
-                "collateralAddress of a pool cannot be added, changed or removed: the chain has the owner of its collateral; add a pool with the new address and shrink this one")
-@ValidationRule(
-        value =
-                "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || (has(p.storage.storageClassName) == has(o.storage.storageClassName) && (!has(p.storage.storageClassName) || p.storage.storageClassName == o.storage.storageClassName))))",
-        fieldPath = ".masternodes",
-        message = "storageClassName of a pool cannot change: add a pool with the new class and shrink this one")
-@ValidationRule(
         value =
                 "(self.rpc.service.type == 'LoadBalancer' || !has(self.rpc.service.loadBalancerSourceRanges)) && (self.p2p.service.type == 'LoadBalancer' || !has(self.p2p.service.loadBalancerSourceRanges))",
         message = "loadBalancerSourceRanges needs type LoadBalancer")
@@ -126,6 +105,9 @@ public record TimeNetworkSpec(
         @JsonPropertyDescription("The RPC port: JSON-RPC, status, metrics.") @Default("{}") EndpointSpec rpc,
         @JsonPropertyDescription("The peer-to-peer port.") @Default("{}") EndpointSpec p2p,
         @JsonPropertyDescription("Prometheus integration.") @Default("{}") MonitoringSpec monitoring,
+        @JsonPropertyDescription(
+                        "Log level of all nodes. Changing it restarts nothing. It overrides TIME_LOG_LEVEL, which applies again once the field is removed. Images before 1.8.0 ignore it.")
+                @Nullable LogLevel logLevel,
         @JsonPropertyDescription("NetworkPolicy for the masternodes.") @Default("{}") NetworkPolicySpec networkPolicy,
         @JsonPropertyDescription(
                         "Stops all masternodes and keeps their volumes, keys and chain. Set it to false to resume.")

@@ -30,6 +30,9 @@ public record TimeNetworkStatus(
                 @Nullable PendingChange pending,
         @JsonPropertyDescription("Revision that failed. It is not retried until the spec changes.")
                 @Nullable String failedRevision,
+        @JsonPropertyDescription(
+                        "True while the operator refuses to create the network. Every field of the spec may then change, also an immutable one.")
+                @Nullable Boolean correctable,
         @JsonPropertyDescription("Past rollouts, newest first.") List<RolloutRecord> history,
         @JsonPropertyDescription("Status of each masternode. Above 60, only unhealthy ones are listed.")
                 List<MemberStatus> members,
@@ -77,6 +80,7 @@ public record TimeNetworkStatus(
                 .plan(plan)
                 .pending(pending)
                 .failedRevision(failedRevision)
+                .correctable(correctable)
                 .history(history)
                 .members(members)
                 .conditions(conditions)
@@ -102,6 +106,7 @@ public record TimeNetworkStatus(
         private List<PlannedWave> plan = List.of();
         private @Nullable PendingChange pending;
         private @Nullable String failedRevision;
+        private @Nullable Boolean correctable;
         private List<RolloutRecord> history = List.of();
         private List<MemberStatus> members = List.of();
         private List<Condition> conditions = List.of();
@@ -190,6 +195,11 @@ public record TimeNetworkStatus(
             return this;
         }
 
+        public Builder correctable(@Nullable Boolean correctable) {
+            this.correctable = correctable;
+            return this;
+        }
+
         public Builder history(List<RolloutRecord> history) {
             this.history = history;
             return this;
@@ -233,6 +243,7 @@ public record TimeNetworkStatus(
                     plan,
                     pending,
                     failedRevision,
+                    correctable,
                     history,
                     members,
                     conditions,

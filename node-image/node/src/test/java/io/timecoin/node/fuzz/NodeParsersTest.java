@@ -141,6 +141,8 @@ class NodeParsersTest extends ParsersContract {
                                 hidden("io.timecoin.node.app.config.ForgetFile", "read"),
                                 HEX + " # a\nbefore 2025-12-01T00:00:00Z\n")
                         .refusingWith(ConfigException.class),
+                file("log level", hidden("io.timecoin.node.app.config.LogLevelFile", "read"), "debug\n")
+                        .refusingWith(ConfigException.class),
                 file("key file", KeyFile::read, PrivateKeyText.format(Bytes.fromHex(HEX)))
                         .refusingWith(ConfigException.class),
                 tlsKey());

@@ -22,7 +22,6 @@ import io.timecoin.operator.controller.identity.Provenance;
 import io.timecoin.operator.controller.jobs.BackupRestore;
 import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
-import io.timecoin.operator.controller.jobs.SealedKeys;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.Informers;
@@ -63,7 +62,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>Settle: apply the reclaim policy and a console request, stop while the namespace or an earlier network of this
  *       name is being deleted, apply inherited metadata, and recover a lost status.
- *   <li>Prepare: create the keys, the genesis and the other objects of the network, and advance a restore.
+ *   <li>Prepare: admit a new network, create the keys, the genesis and the other objects of the network, and advance a
+ *       restore.
  *   <li>Preflight: run the Jobs that the stored status waits for.
  *   <li>Observe: read the Pods and StatefulSets, poll each masternode's status, tell new processes their claim, and fit
  *       the disruption budgets to the result.
@@ -151,6 +151,12 @@ final class Reconciliation {
             }
             return RequeueDelays.GENESIS_REWRITE;
         }
+        Optional<Duration> refused =
+                new FirstAdmission(network, cluster, identities, publisher)
+                        .run(Provenance.of(network, cluster, applier));
+        if (refused.isPresent()) {
+            return refused.get();
+        }
         Optional<BackupRestore> restore = BackupRestore.of(network, cluster, applier);
         NetworkMembers members = prepareMasternodes(restore);
         if (restore.isPresent() && advanceRestore(restore.get(), members)) {
@@ -214,9 +220,6 @@ final class Reconciliation {
         Provenance provenance = Provenance.of(network, cluster, applier);
         RpcExposure rpc = new RpcExposure(network, cluster, provenance);
         rpc.requireTls();
-        if (provenance == Provenance.NOT_CREATED) {
-            SealedKeys.requireRecipient(network.getSpec());
-        }
         NetworkMembers members = identities.ensure();
         history().permitScheduledLaunch(operator.clock().instant());
         Optional<String> stable = Optional.ofNullable(status.stored().stable()).map(StableRevision::revision);

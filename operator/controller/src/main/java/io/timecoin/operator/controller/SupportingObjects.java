@@ -24,6 +24,7 @@ import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.NetworkPolicies;
 import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.controller.resources.Services;
+import io.timecoin.operator.platform.LogLevelOverride;
 import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -49,6 +50,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<String> endorsed,
             List<String> recoveries,
             String forgotten,
+            String logLevel,
             boolean hasHistory,
             List<MasternodeIdentity> masternodes,
             List<PeerList.Entry> advertised) {}
@@ -87,22 +89,23 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                 network.getSpec().endorse(),
                                 network.getSpec().acceptedRecoveries(),
                                 PaymentsToForget.render(network.getSpec()),
+                                LogLevelOverride.render(network.getSpec()),
                                 hasHistory,
                                 masternodes,
                                 advertised),
                         () -> ConfigMaps.withAdvertised(ConfigMaps.peers(network, masternodes, hasHistory), advertised),
                         before);
         if (isWritten && before.isPresent()) {
-            List<String> consents = ConfigMaps.consents(ConfigMaps.peers(network, masternodes, hasHistory));
-            if (!consents.equals(ConfigMaps.consents(before.get()))) {
-                refreshMounts(DesiredObject.hashOf(Map.of("consents", consents)));
+            List<String> urgent = ConfigMaps.urgentFiles(ConfigMaps.peers(network, masternodes, hasHistory));
+            if (!urgent.equals(ConfigMaps.urgentFiles(before.get()))) {
+                refreshMounts(DesiredObject.hashOf(Map.of("consents", urgent)));
             }
         }
     }
 
     /**
      * The kubelet updates a mounted ConfigMap at once if the Pod changes, and otherwise within about 90 seconds. A
-     * failure therefore only delays a seat or a recovery, and is not retried.
+     * failure therefore only delays a seat, a recovery or a log level, and is not retried.
      */
     private void refreshMounts(String hash) {
         for (Pod pod : cluster.all(Pod.class)) {

@@ -5,13 +5,16 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.operator.rollout.network.GenesisTime;
+import io.timecoin.operator.rollout.reconcile.SpecAddresses;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,13 +43,12 @@ public final class GenesisFile {
      */
     public static String render(
             TimeNetwork network, List<KeyedMasternode> masternodes, Instant created, List<Genesis.Allocation> funding) {
-        PlaceholderAddress.requireAbsent(network.getSpec());
+        List<String> faults = faults(network.getSpec());
+        if (!faults.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", faults));
+        }
         ChainSpec chain = network.getSpec().chain();
         NetworkType type = networkType(chain.network());
-        if (chain.blockInterval().duration().toMillisPart() != 0) {
-            throw new IllegalArgumentException(
-                    "spec.chain.blockInterval must be whole seconds, not " + chain.blockInterval());
-        }
         int interval = Math.toIntExact(chain.blockInterval().duration().toSeconds());
         Genesis genesis =
                 new Genesis(
@@ -63,6 +65,16 @@ public final class GenesisFile {
                         Stream.concat(allocations(chain), funding.stream()).toList());
         String text = genesis.toJson();
         return Genesis.parse(text).toJson();
+    }
+
+    /** Lists what the CRD admits and a new chain must not have, so that one refusal names all of it. */
+    private static List<String> faults(TimeNetworkSpec spec) {
+        List<String> faults = new ArrayList<>(PlaceholderAddress.faults(spec));
+        faults.addAll(SpecAddresses.problems(spec));
+        if (spec.chain().blockInterval().duration().toMillisPart() != 0) {
+            faults.add("spec.chain.blockInterval must be whole seconds, not " + spec.chain().blockInterval());
+        }
+        return faults;
     }
 
     private static Stream<Genesis.Allocation> allocations(ChainSpec chain) {

@@ -5,6 +5,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,20 +19,18 @@ public final class PlaceholderAddress {
 
     private PlaceholderAddress() {}
 
-    /**
-     * Checks the addresses that a new genesis would pay.
-     *
-     * @throws IllegalArgumentException if one is the placeholder
-     */
-    static void requireAbsent(TimeNetworkSpec spec) {
+    /** Describes each use of the placeholder among the addresses that a new genesis would pay. */
+    static List<String> faults(TimeNetworkSpec spec) {
+        List<String> faults = new ArrayList<>();
         List<String> pools = rewardedPools(spec);
         if (!pools.isEmpty()) {
-            throw new IllegalArgumentException(describe(pools) + ": set it to an address of your own wallet");
+            faults.add(describe(pools) + ": set it to an address of your own wallet");
         }
         if (spec.chain().allocations().stream().anyMatch(one -> matches(one.address()))) {
-            throw new IllegalArgumentException(
+            faults.add(
                     "chain.allocations pays the example's placeholder, whose key nobody has: set it to an address of your own wallet");
         }
+        return faults;
     }
 
     /** Returns the warning for an existing network whose rewards go to the placeholder. */

@@ -33,7 +33,7 @@ public final class AllowList {
                     under("spec", "image imagePullPolicy imagePullSecrets chain peers endorse rollout"),
                     under("spec", "forgetPayments forgetPaymentsBefore"),
                     under("spec", "backup restore recovery hibernate hibernated deregistered"),
-                    under("spec", "console monitoring networkPolicy p2p.tls rpc.tls rpc.tlsOffloaded"),
+                    under("spec", "console logLevel monitoring networkPolicy p2p.tls rpc.tls rpc.tlsOffloaded"),
                     under("spec.inheritedMetadata", "labels"),
                     under("spec.p2p.service", SERVICE),
                     under("spec.rpc.service", SERVICE),

@@ -7,6 +7,7 @@ import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.config.SetupFiles;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
+import io.timecoin.node.app.runtime.LiveLogLevel;
 import io.timecoin.node.app.runtime.Node;
 import io.timecoin.node.app.runtime.NodeRunner;
 import io.timecoin.node.app.runtime.StartupLog;
@@ -61,7 +62,7 @@ public final class RunCommand implements Callable<Integer> {
         DataDirCheck.require(config);
         StartupLog.configure(config.log());
         LogConfigurator.stopBlocking();
-        try {
+        try (LiveLogLevel _ = new LiveLogLevel(config)) {
             return runUntilStopped(config);
         } finally {
             LogConfigurator.flush();

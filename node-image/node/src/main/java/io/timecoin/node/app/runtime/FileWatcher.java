@@ -48,7 +48,7 @@ final class FileWatcher {
                     } catch (ConfigException e) {
                         String problem = String.valueOf(e.getMessage());
                         if (!problem.equals(logged.getAndSet(problem))) {
-                            log.warn("cannot load the {} file; keeping the previous list: {}", name, problem);
+                            log.warn("cannot load the {} file; keeping its previous contents: {}", name, problem);
                         }
                     }
                 });

@@ -23,8 +23,12 @@ public final class StartupLog {
     /** Applies the configured log format and level. */
     public static void configure(NodeConfig.Log log) {
         LogConfigurator.use(log.format());
+        setLevel(log.level());
+    }
+
+    static void setLevel(org.slf4j.event.Level level) {
         if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof ch.qos.logback.classic.Logger root) {
-            root.setLevel(Level.convertAnSLF4JLevel(log.level()));
+            root.setLevel(Level.convertAnSLF4JLevel(level));
         }
     }
 

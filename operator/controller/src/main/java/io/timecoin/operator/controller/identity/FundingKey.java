@@ -32,9 +32,25 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
 
     /** Returns a new genesis's allocations to the key; on Testnet, creates the key or waits for the user's. */
     List<Genesis.Allocation> allocations() throws IncidentException {
+        return isPaidByGenesis() ? TestnetFunding.allocations(ensure().publicKey()) : List.of();
+    }
+
+    /** Returns the amounts of {@link #allocations}, paid to a key that is thrown away. */
+    List<Genesis.Allocation> rehearsedAllocations() {
+        return isPaidByGenesis() ? TestnetFunding.allocations(MasternodeKey.generate().publicKey()) : List.of();
+    }
+
+    /** Raises an incident if a new genesis would have to wait for the user's key. */
+    void requireNamedKey() throws IncidentException {
+        if (isPaidByGenesis() && isNamedBySpec()) {
+            ensure();
+        }
+    }
+
+    private boolean isPaidByGenesis() {
         return switch (network.getSpec().chain().network()) {
-            case TESTNET -> TestnetFunding.allocations(ensure().publicKey());
-            case MAINNET -> List.of();
+            case TESTNET -> true;
+            case MAINNET -> false;
         };
     }
 

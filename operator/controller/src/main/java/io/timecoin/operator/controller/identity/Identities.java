@@ -16,6 +16,7 @@ import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.apply.Precondition;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.resources.ConfigMaps;
@@ -26,6 +27,7 @@ import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.operator.platform.FirstRuleSet;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.KeyedMasternode;
+import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -111,6 +113,26 @@ public final class Identities {
                 genesis.hash().toHex(),
                 masternodes(genesis),
                 one -> isCurrentMember(genesis, one));
+    }
+
+    /** Returns what {@link #ensure} needs of a new network's spec, and of the Secrets that it names. */
+    public List<Precondition> preconditions() {
+        List<Precondition> all = new ArrayList<>();
+        if (network.getSpec().chain().join() == null) {
+            all.add(this::rehearseGenesis);
+            all.add(funding::requireNamedKey);
+        }
+        network.getSpec().masternodes().forEach(pool -> all.add(() -> keys.requireImportable(pool)));
+        return all;
+    }
+
+    /** Renders a genesis for keys that are thrown away, because a refused spec must leave no Secret behind. */
+    private void rehearseGenesis() throws IncidentException {
+        List<KeyedMasternode> masternodes =
+                Masternodes.of(network.getSpec()).stream()
+                        .map(desired -> new KeyedMasternode(desired, MasternodeKey.generate().publicKey()))
+                        .toList();
+        render(masternodes, funding.rehearsedAllocations(), clock.instant());
     }
 
     /** Whether the spec corrects the rule set of a genesis that this network wrote, and that its image refuses. */
@@ -298,9 +320,7 @@ public final class Identities {
             return GenesisFile.render(network, masternodes, created, coins);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new IncidentException(
-                    ConditionReason.GENESIS_REFUSED,
-                    "cannot create the genesis: %s; delete this TimeNetwork and recreate it with a valid value"
-                            .formatted(e.getMessage()));
+                    ConditionReason.GENESIS_REFUSED, "cannot create the genesis: " + e.getMessage());
         }
     }
 

@@ -46,6 +46,19 @@ public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier appli
         return keyed;
     }
 
+    /** Raises an incident if a masternode of the pool has no key yet, and its {@code keySecretRef} has none for it. */
+    void requireImportable(MasternodePool pool) throws IncidentException {
+        SecretRef brought = pool.keySecretRef();
+        if (brought == null) {
+            return;
+        }
+        for (Masternodes.Desired wanted : Masternodes.of(network.getSpec())) {
+            if (wanted.pool().equals(pool) && find(cluster.names().keySecret(wanted.name())).isEmpty()) {
+                importKey(brought.name(), wanted);
+            }
+        }
+    }
+
     /**
      * Returns the masternodes that joined after the genesis or are about to, creating keys for new ones. A masternode
      * keeps its key permanently, even if it leaves and rejoins.

@@ -10,6 +10,7 @@ import io.timecoin.node.settings.HistoryMarker;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.LogLevelOverride;
 import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -47,8 +48,8 @@ public final class ConfigMaps {
     }
 
     /**
-     * The lists of peers, endorsed masternodes, accepted recoveries and forgotten payments; nodes reload them when they
-     * change.
+     * The lists of peers, endorsed masternodes, accepted recoveries and forgotten payments, and the log level; nodes
+     * reload them when they change.
      *
      * @param hasHistory whether to add the {@link HistoryMarker}
      */
@@ -72,18 +73,24 @@ public final class ConfigMaps {
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
-                .addToData(forgotten(PaymentsToForget.render(network.getSpec())))
+                .addToData(unlessEmpty(PaymentsToForget.FILE, PaymentsToForget.render(network.getSpec())))
+                .addToData(unlessEmpty(LogLevelOverride.FILE, LogLevelOverride.render(network.getSpec())))
                 .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .addToData(VolumeNotice.MARKER_FILE, VolumeNotice.MARKER_TEXT)
                 .build();
     }
 
     /**
-     * Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats, recoveries, rule set 4
-     * and the first block.
+     * Returns the files of the {@link #peers} ConfigMap whose change somebody waits for: the log level, and those that
+     * decide how a node votes on seats, recoveries, rule set 4 and the first block.
      */
-    public static List<String> consents(ConfigMap peers) {
-        return Stream.of(EndorsementList.FILE, RecoveryList.FILE, HistoryMarker.FILE, PaymentsToForget.FILE)
+    public static List<String> urgentFiles(ConfigMap peers) {
+        return Stream.of(
+                        EndorsementList.FILE,
+                        RecoveryList.FILE,
+                        HistoryMarker.FILE,
+                        PaymentsToForget.FILE,
+                        LogLevelOverride.FILE)
                 .map(file -> peers.getData().getOrDefault(file, ""))
                 .toList();
     }
@@ -92,8 +99,8 @@ public final class ConfigMaps {
         return accepted.isEmpty() ? Map.of() : Map.of(RecoveryList.FILE, RecoveryList.render(accepted));
     }
 
-    private static Map<String, String> forgotten(String list) {
-        return list.isEmpty() ? Map.of() : Map.of(PaymentsToForget.FILE, list);
+    private static Map<String, String> unlessEmpty(String file, String text) {
+        return text.isEmpty() ? Map.of() : Map.of(file, text);
     }
 
     /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */

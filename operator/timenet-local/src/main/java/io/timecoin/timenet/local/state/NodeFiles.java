@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.LogLevelOverride;
 import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.SpecSettings;
@@ -100,10 +101,17 @@ public final class NodeFiles {
 
     /** Writes the list of payments to forget where nodes look for it. */
     public static void writeForgotten(NetworkFolder network, TimeNetworkSpec spec) {
-        String list = PaymentsToForget.render(spec);
-        Path file = network.peers().resolveSibling(PaymentsToForget.FILE);
-        if (!list.isEmpty() || Files.exists(file)) {
-            writeIfChanged(file, list);
+        writeOptional(network.peers().resolveSibling(PaymentsToForget.FILE), PaymentsToForget.render(spec));
+    }
+
+    /** Writes the log level where nodes look for it. */
+    public static void writeLogLevel(NetworkFolder network, TimeNetworkSpec spec) {
+        writeOptional(network.peers().resolveSibling(LogLevelOverride.FILE), LogLevelOverride.render(spec));
+    }
+
+    private static void writeOptional(Path file, String text) {
+        if (!text.isEmpty() || Files.exists(file)) {
+            writeIfChanged(file, text);
         }
     }
 

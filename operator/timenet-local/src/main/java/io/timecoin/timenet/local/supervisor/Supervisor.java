@@ -136,6 +136,7 @@ public final class Supervisor {
             driver.persistEndorsements(desired, observed);
             NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
             NodeFiles.writeForgotten(network, desired.getSpec());
+            NodeFiles.writeLogLevel(network, desired.getSpec());
             Decision decision =
                     Rollout.decide(JoinedGenesis.resolve(network, desired), observed, previous, clock.instant());
             return new Decision(

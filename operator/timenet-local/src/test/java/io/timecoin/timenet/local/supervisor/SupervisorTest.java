@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.LogLevelOverride;
 import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
@@ -139,6 +140,19 @@ class SupervisorTest {
         supervisor.reconcile();
 
         assertThat(network.status().phase()).isEqualTo(Phase.HIBERNATED);
+    }
+
+    @Test
+    void theLogLevelReachesTheNodesUntilItIsRemoved() {
+        Path file = network.peers().resolveSibling(LogLevelOverride.FILE);
+        want("hibernated: true\n  logLevel: Debug");
+
+        supervisor.reconcile();
+        assertThat(file).hasContent("debug");
+
+        want("hibernated: true");
+        supervisor.reconcile();
+        assertThat(file).isEmptyFile();
     }
 
     @Test
