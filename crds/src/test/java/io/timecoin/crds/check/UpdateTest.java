@@ -66,7 +66,7 @@ class UpdateTest {
                 "/spec/chain/fundingSecret ~ coins",
                 "/spec/masternodes/1/tier ~ Silver",
                 "/spec/masternodes/1/rewardAddress ~ TIME0111111111111111111111111111111111",
-                "/spec/masternodes/1/collateralAddress ~ TIME0111111111111111111111111111111111",
+                "/spec/masternodes/0/collateralAddress ~ TIME0111111111111111111111111111111111",
                 "/spec/masternodes/0/storage ~ {size: 10Gi, storageClassName: slow}"
             })
     void anImmutableFieldChangesOnlyWhileTheStoredStatusAllowsIt(String field, String value) {
