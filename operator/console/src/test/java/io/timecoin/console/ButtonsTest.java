@@ -130,7 +130,7 @@ class ButtonsTest {
                         previous,
                         first);
 
-        JsonNode offer = page().at("/offers/roll-back");
+        JsonNode offer = current(NetworkChange.ROLL_BACK);
 
         assertThat(offer.path("text").asText()).startsWith(text);
         assertThat(offer.path("possible").asBoolean()).isEqualTo(text.startsWith("roll back"));
@@ -165,14 +165,18 @@ class ButtonsTest {
         assertThat(network.changes).isEmpty();
     }
 
-    /** Reads the offer from a console of its own, which has cached nothing. */
     private JsonNode offered(NetworkChange change) throws IOException {
         page();
         network.paused = change == NetworkChange.RESUME;
+        JsonNode offer = current(change);
+        assertThat(offer.path("possible").asBoolean()).as("%s", offer).isTrue();
+        return offer;
+    }
+
+    /** Reads the offer from a console of its own, which has cached nothing. */
+    private JsonNode current(NetworkChange change) throws IOException {
         try (Console fresh = Console.start(network, 0, KEY, Clock.systemUTC())) {
-            JsonNode offer = RawHttp.request(fresh, "GET /rollout", LOCAL).json().path("offers").path(change.text());
-            assertThat(offer.path("possible").asBoolean()).as("%s", offer).isTrue();
-            return offer;
+            return RawHttp.request(fresh, "GET /rollout", LOCAL).json().path("offers").path(change.text());
         }
     }
 
