@@ -80,7 +80,8 @@ class StateChangesTest {
     /** Watched files and HTTP routes reach the core only as events. */
     private static final Map<Class<?>, Coverage> EVENTS =
             Map.ofEntries(
-                    Map.entry(NodeEvent.SlotRequested.class, new Generated(Situation.TWO_EARLY_BLOCKS)),
+                    Map.entry(NodeEvent.SlotRequested.class, new Generated(Situation.EXTRA_BLOCK)),
+                    Map.entry(NodeEvent.NamedLost.class, new Generated(Situation.NAMED_LOST)),
                     Map.entry(NodeEvent.Started.class, ALWAYS),
                     Map.entry(NodeEvent.Peers.class, ALWAYS),
                     Map.entry(NodeEvent.TimerFired.class, ALWAYS),

@@ -61,7 +61,7 @@ public final class FrozenCoins {
         DecidedChain chain = simulation.history().chain();
         Instant due =
                 chain.settledBelow(Long.MAX_VALUE)
-                        .map(height -> network.genesis().slotTime(height).plus(times.interval()))
+                        .map(height -> chain.at(height).time().plus(times.interval()))
                         .orElse(Instant.MIN);
         if (due.isAfter(network.now())) {
             pass(Duration.between(network.now(), due));

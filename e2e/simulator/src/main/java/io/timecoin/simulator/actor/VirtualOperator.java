@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
@@ -23,6 +24,7 @@ import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -181,12 +183,12 @@ public final class VirtualOperator {
     private boolean isBetweenBlocks() {
         RolloutStatus last = status.rollout();
         boolean hasWaves = last == null || (last.step() != RolloutStep.FINAL_GATE && last.completedAt() == null);
-        long due = Math.max(0, network.due());
-        return !hasWaves && isFar(due) && isFar(due + 1);
+        Schedule schedule = network.genesis().schedule();
+        return !hasWaves && isFar(schedule.slotOf(network.now())) && isFar(schedule.slotAfter(network.now()));
     }
 
-    private boolean isFar(long height) {
-        Duration distance = Duration.between(network.now(), network.genesis().slotTime(height));
+    private boolean isFar(Instant slot) {
+        Duration distance = Duration.between(network.now(), slot);
         return distance.abs().compareTo(RARE_POLL.multipliedBy(2)) > 0;
     }
 

@@ -3,7 +3,6 @@ package io.timecoin.simulator.check;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockTerms;
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeAction;
@@ -19,6 +18,7 @@ import io.timecoin.simulator.history.DecidedChain;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNode;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +34,6 @@ import java.util.function.Supplier;
 final class BlockContentChecker implements Checker {
     private record Content(BlockHeader header, boolean closes, List<Hash> txids) {}
 
-    private final Genesis genesis;
     private final NetworkHistory history;
 
     /** A hash covers only the header, and a faulty voter may send it with several bodies. */
@@ -42,8 +41,7 @@ final class BlockContentChecker implements Checker {
 
     private final Set<Hash> sound = new HashSet<>();
 
-    BlockContentChecker(Genesis genesis, NetworkHistory history) {
-        this.genesis = genesis;
+    BlockContentChecker(NetworkHistory history) {
         this.history = history;
     }
 
@@ -113,8 +111,10 @@ final class BlockContentChecker implements Checker {
 
     private Optional<String> faultOf(Content content, long height) {
         DecidedChain chain = history.chain();
-        if (!content.header().previousHash().equals(chain.at(height - 1).block())
-                || content.header().timestamp() != genesis.slotTime(height).getEpochSecond()) {
+        Instant time = Instant.ofEpochSecond(content.header().timestamp());
+        boolean fitsSchedule =
+                time.equals(chain.slotAfter(height - 1)) || chain.extraAfter(height - 1).equals(Optional.of(time));
+        if (!content.header().previousHash().equals(chain.at(height - 1).block()) || !fitsSchedule) {
             return Optional.of("is of another chain or slot");
         }
         Set<Hash> before = new HashSet<>();

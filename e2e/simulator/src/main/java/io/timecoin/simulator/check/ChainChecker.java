@@ -58,6 +58,10 @@ final class ChainChecker implements Checker {
 
     private final Map<VirtualNode, Long> heights = new HashMap<>();
     private final Set<VirtualNode> disowned = new HashSet<>();
+
+    /** For each extra block, the fees since the last scheduled one. */
+    private final Map<Hash, Long> carriedFees = new HashMap<>();
+
     private long commits;
 
     ChainChecker(Genesis genesis, SignatureVerifier signatures, NetworkHistory history) {
@@ -194,14 +198,21 @@ final class ChainChecker implements Checker {
         }
     }
 
-    /** Checks that the members share the reward and the fees. */
+    /** Checks the supply: the members share the reward of each slot and all fees, and an extra block pays nothing. */
     private void checkRewards(Block block, List<UtxoChange> changes) {
         Membership before = chain.at(block.height() - 1).membership();
         List<Member> members = (paysOnlyVoters ? before.set() : before.registered()).members();
+        long fees = carriedFees.getOrDefault(block.header().previousHash(), 0L) + fees(block, changes);
+        boolean isScheduled = block.header().timestamp() == chain.slotAfter(block.height() - 1).getEpochSecond();
+        if (!isScheduled) {
+            carriedFees.put(block.hash(), fees);
+            require(block.header().blockReward() == fees, "block %d carries other fees than %d", block.height(), fees);
+        }
         List<Long> due =
-                Rewards.split(
-                        Rewards.perBlock(members.size()) + fees(block, changes),
-                        members.stream().map(Member::tier).toList());
+                isScheduled
+                        ? Rewards.split(
+                                Rewards.perBlock(members.size()) + fees, members.stream().map(Member::tier).toList())
+                        : List.of();
         List<Long> paid =
                 block.transactions().getFirst().outputs().stream()
                         .map(TxOutput::value)

@@ -4,7 +4,6 @@ import static io.timecoin.simulator.network.Violation.require;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockTerms;
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.Merkle;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeAction;
@@ -27,6 +26,7 @@ import io.timecoin.simulator.history.PaymentHistory;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * {@link PaymentHistory#closed} checks the result.
  */
 final class ClosingChecker implements Checker {
-    private final Genesis genesis;
+
     private final NetworkHistory history;
     private final DecidedChain chain;
     private final PaymentHistory payments;
@@ -53,20 +53,16 @@ final class ClosingChecker implements Checker {
     /** The payments of each closing block that has been proposed. */
     private final Map<Hash, List<Hash>> contents = new HashMap<>();
 
-    private final Set<Hash> settling = new HashSet<>();
+    /** The timestamps of those that settle. */
+    private final Map<Hash, Instant> settling = new HashMap<>();
 
     /** The voter sets in which a voter has said that it has lost its locks, and was faulty or had a reason. */
     private final Set<Long> askedIn = new HashSet<>();
 
     private long checkedHeight;
 
-    ClosingChecker(
-            Genesis genesis,
-            NetworkHistory history,
-            ScheduleChecker schedule,
-            AbstentionChecker abstentions,
-            OldLocks oldLocks) {
-        this.genesis = genesis;
+    ClosingChecker(NetworkHistory history, ScheduleChecker schedule, AbstentionChecker abstentions, OldLocks oldLocks) {
+
         this.history = history;
         this.chain = history.chain();
         this.payments = history.payments();
@@ -105,7 +101,7 @@ final class ClosingChecker implements Checker {
     public void made(VirtualNode node, NodeEffect effect) {
         if (effect instanceof Write.Pause(ClosingPause pause)) {
             require(
-                    schedule.hasBegun(pause.height()) || schedule.mayFollowEarlyVoters(node, pause.height()),
+                    schedule.mayBeOpen(pause.height()),
                     "%s pauses its payments before the slot of block %d",
                     node,
                     pause.height());
@@ -149,7 +145,7 @@ final class ClosingChecker implements Checker {
                     if (Merkle.root(leaves).equals(outline.header().merkleRoot())) {
                         contents.put(outline.hash(), txids.get());
                         if (terms.settles()) {
-                            settling.add(outline.hash());
+                            settling.put(outline.hash(), Instant.ofEpochSecond(outline.header().timestamp()));
                         }
                     }
                 });
@@ -199,12 +195,13 @@ final class ClosingChecker implements Checker {
 
     /** Every closing block pauses the payments, so nobody may have them at will. */
     private void checkInterval(VirtualNode node, long height, Hash block, long set) {
-        if (settling.contains(block) && !askedIn.contains(set)) {
+        Instant time = settling.get(block);
+        if (time != null && !askedIn.contains(set)) {
             Duration interval = node.config().rules().settle().interval();
             chain.settledBelow(height)
                     .ifPresent(last ->
                             require(
-                                    !genesis.slotTime(last).plus(interval).isAfter(genesis.slotTime(height)),
+                                    !chain.at(last).time().plus(interval).isAfter(time),
                                     "%s supports a settlement at height %d, too soon after that of %d",
                                     node,
                                     height,

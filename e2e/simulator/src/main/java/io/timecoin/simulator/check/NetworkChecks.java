@@ -7,6 +7,7 @@ import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNode;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,15 +24,15 @@ final class NetworkChecks {
     private final EndorsementChecker endorsements;
     private final List<NetworkObserver> all;
 
-    NetworkChecks(Genesis genesis, SignatureVerifier signatures) {
+    NetworkChecks(Genesis genesis, SignatureVerifier signatures, InstantSource time) {
         history = new NetworkHistory(genesis);
         chain = new ChainChecker(genesis, signatures, history);
         statements = new StatementChecker(genesis, signatures, history);
-        BlockContentChecker contents = new BlockContentChecker(genesis, history);
+        BlockContentChecker contents = new BlockContentChecker(history);
         abstentions = new AbstentionChecker(history);
-        ScheduleChecker schedule = new ScheduleChecker(genesis, history);
+        ScheduleChecker schedule = new ScheduleChecker(history, time);
         OldLocks oldLocks = new OldLocks(history, schedule);
-        ClosingChecker closings = new ClosingChecker(genesis, history, schedule, abstentions, oldLocks);
+        ClosingChecker closings = new ClosingChecker(history, schedule, abstentions, oldLocks);
         votes = new VoteChecker(history, statements, contents, closings);
         notices = new NoticeChecker(history);
         endorsements = new EndorsementChecker(genesis);
@@ -49,7 +50,7 @@ final class NetworkChecks {
                         new HandoverChecker(history, statements),
                         notices,
                         abstentions,
-                        new ShutdownChecker(genesis, history),
+                        new ShutdownChecker(history),
                         schedule,
                         new ConnectionChecker(),
                         endorsements);

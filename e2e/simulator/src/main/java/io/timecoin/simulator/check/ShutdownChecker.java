@@ -2,7 +2,6 @@ package io.timecoin.simulator.check;
 
 import static io.timecoin.simulator.network.Violation.require;
 
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
@@ -80,12 +79,11 @@ final class ShutdownChecker implements Checker {
         }
     }
 
-    private final Genesis genesis;
     private final NetworkHistory history;
     private final Map<VirtualNode, ShutdownRecord> processes = new HashMap<>();
 
-    ShutdownChecker(Genesis genesis, NetworkHistory history) {
-        this.genesis = genesis;
+    ShutdownChecker(NetworkHistory history) {
+
         this.history = history;
     }
 
@@ -194,7 +192,7 @@ final class ShutdownChecker implements Checker {
      * away.
      */
     private void checkStays(VirtualNode node, ShutdownRecord process) {
-        Instant slot = genesis.slotTime(process.height + 1);
+        Instant slot = history.chain().slotAfter(Math.min(process.height, history.chain().height()));
         require(
                 process.hasPrecommitted
                         || history.of(node).hasPrecommittedAbove(process.startHeight)
@@ -216,7 +214,10 @@ final class ShutdownChecker implements Checker {
         boolean hasWaited =
                 process.waitingSince.filter(since -> uptime.minus(since).compareTo(QUORUM_WAIT) >= 0).isPresent();
         boolean fitsBetweenBlocks =
-                !node.clock().plus(BETWEEN_BLOCKS).minus(ANSWER_TTL).isAfter(genesis.slotTime(process.height + 1));
+                !node.clock()
+                        .plus(BETWEEN_BLOCKS)
+                        .minus(ANSWER_TTL)
+                        .isAfter(history.chain().slotAfter(Math.min(process.height, history.chain().height())));
         long staying = request.staying.stream().filter(key -> !request.gone.contains(key)).count();
         require(
                 staying >= Quorums.of(voters) - (hasWaited && fitsBetweenBlocks ? 1 : 0),

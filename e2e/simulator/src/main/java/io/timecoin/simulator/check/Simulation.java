@@ -87,7 +87,7 @@ public final class Simulation {
         VirtualNetwork network =
                 new VirtualNetwork(
                         size, blockInterval, seed + checks.size(), new AllOf(watching), admission, rules, coins);
-        checks.add(new NetworkChecks(network.genesis(), network.keys()));
+        checks.add(new NetworkChecks(network.genesis(), network.keys(), network::now));
         watching.addAll(checks.getLast().all());
         watching.addAll(observers);
         return network;

@@ -94,12 +94,24 @@ public enum Situation {
     QUIET_DAY,
     /** The genesis names endorsed admission, and the voters know that the chain has begun. */
     NEW_CHAIN,
-    /** Requests have run the chain as far ahead of the clock as they can. */
-    TWO_EARLY_BLOCKS,
-    RESTART_AHEAD_OF_CLOCK,
-    LOST_DISK_AHEAD_OF_CLOCK,
-    REPAIR_AHEAD_OF_CLOCK,
-    REWIND_AHEAD_OF_CLOCK,
+    /** An owner's request finds an extra block at the head. */
+    EXTRA_BLOCK,
+    /** An owner asks for an extra block a moment before a slot. */
+    REQUEST_AT_SLOT,
+    RESTART_AFTER_EXTRA_BLOCK,
+    LOST_DISK_AFTER_EXTRA_BLOCK,
+    REPAIR_AFTER_EXTRA_BLOCK,
+    REWIND_AFTER_EXTRA_BLOCK,
+    /** A repair cannot read the old head, which extra blocks have put above the height that the clock gives. */
+    UNREADABLE_HEAD,
+    /** A faulty leader leaves out a payment, and picks blocks whose hashes would re-elect it. */
+    CENSORING_LEADER,
+    /** A faulty leader opens a height on one voter alone. */
+    LONE_REQUEST,
+    /** A faulty leader proposes a scheduled block before its slot, or an extra block after it. */
+    WRONG_KIND_OF_BLOCK,
+    /** A voter that the owners have named as lost is unseated. */
+    NAMED_LOST,
     /** A faulty voter has let all but one voter of a quorum approve a payment, and kept its own approval. */
     WITHHELD_APPROVAL,
     /** A faulty voter has completed the claims of more payments at once than a mempool holds. */

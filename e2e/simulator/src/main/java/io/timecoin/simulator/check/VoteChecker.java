@@ -244,8 +244,6 @@ final class VoteChecker implements Checker {
     }
 
     private PublicKey leader(Choice choice) {
-        return chain.votersAt(choice.height())
-                .leader(chain.at(choice.height() - 1).block(), choice.height(), choice.round())
-                .publicKey();
+        return chain.leader(choice.height(), choice.round());
     }
 }

@@ -6,7 +6,6 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockTerms;
-import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
@@ -103,15 +102,7 @@ public final class ClosingLeader {
 
     /** Whether the voter leads round 0 of its next height. */
     public boolean leadsNext() {
-        ChainState head = node.disk().head();
-        return node.isUp()
-                && node.disk().rules().hasSeats()
-                && node.disk()
-                        .membership()
-                        .set()
-                        .leader(head.hash(), head.height() + 1, 0)
-                        .publicKey()
-                        .equals(node.publicKey());
+        return node.isUp() && node.disk().rules().hasSeats() && node.disk().next().leader(0).equals(node.publicKey());
     }
 
     private Message proposal(Flaw flaw, List<Transaction> conflicts) {
@@ -136,7 +127,7 @@ public final class ClosingLeader {
                         network.genesis(),
                         node.disk().head(),
                         membership,
-                        BlockTerms.settling(RuleSet.FOURTH),
+                        BlockTerms.settling(node.disk().rules().hasClaims() ? node.disk().rules() : RuleSet.FOURTH),
                         payments,
                         fees);
         Hash votingId = membership.branch().votingId(network.chainId(), block.height());

@@ -11,6 +11,7 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.Transaction;
@@ -186,8 +187,10 @@ final class ConsensusForger {
                 block.masternodeRewards());
     }
 
-    /** Builds a valid block of some final payments that have no parent in the mempool. */
+    /** Builds a valid block of some final payments that have no parent in the mempool. It may be of the wrong kind. */
     private Block validBlock() {
+        BlockKind soonest = genesis.schedule().soonestAfter(node.disk().head().time(), node.disk().rules());
+        BlockKind kind = soonest == BlockKind.EXTRA && !forgeries.oneIn(3) ? soonest : BlockKind.SCHEDULED;
         List<PendingView> payments =
                 node.core().finality().contents().pending().stream()
                         .filter(pending -> node.core().finality().isCertified(pending.transaction().txid()))
@@ -200,6 +203,7 @@ final class ConsensusForger {
                 genesis,
                 node.disk().head(),
                 node.disk().membership(),
+                kind,
                 new BlockTerms(node.disk().rules()),
                 payments.stream().map(PendingView::transaction).toList(),
                 payments.stream().mapToLong(PendingView::fee).sum());

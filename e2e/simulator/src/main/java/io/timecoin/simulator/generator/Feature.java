@@ -63,7 +63,7 @@ public enum Feature {
     FORMER_KEYS(60),
     /** The chain begins under rule set 1 or 3. */
     OLD_RULES(50),
-    /** It begins under rule set 4, as every chain without the former does. */
+    /** It begins under rule set 4 or 5, as every chain without the former does. */
     NEW_RULES(0),
     /** Such a chain activates the later rule sets; see {@link Activation}. */
     ACTIVATION(50),
@@ -94,14 +94,24 @@ public enum Feature {
     RECOVERY(30),
     /** Ten minutes, an hour or a day without a payment. */
     QUIET_STRETCHES(25),
-    /** See {@link EarlyRequests}. */
-    EARLY_BLOCKS(20),
+    /** The interval allows extra blocks, and owners ask for them; see {@link OwnerRequests}. */
+    EXTRA_BLOCKS(35),
+    /** On such a chain, the faulty voter abuses its turns at the end; see {@code FaultyLeader}. */
+    FAULTY_LEADER(30),
     /** The faulty voter sends one of the {@code Flood}s. */
     FLOODS(12);
 
     /** The features in which one voter is faulty. */
     private static final Set<Feature> FAULTY_VOTER =
-            Set.of(LIAR, FORGER, WRONG_FIELDS, WITHHELD_BLOCK, LONE_CERTIFICATES, FLOODS, CLOSING_LEADER);
+            Set.of(
+                    LIAR,
+                    FORGER,
+                    WRONG_FIELDS,
+                    WITHHELD_BLOCK,
+                    LONE_CERTIFICATES,
+                    FLOODS,
+                    CLOSING_LEADER,
+                    FAULTY_LEADER);
 
     /** From this size, the four voters of a full node are no more than a third. */
     private static final int MANY_VOTERS = 12;
@@ -128,7 +138,7 @@ public enum Feature {
             features.add(NEW_RULES);
             features.removeAll(Set.of(ACTIVATION, FROZEN_SEATS));
         } else if (!features.contains(ACTIVATION)) {
-            features.removeAll(Set.of(CLOSINGS, CLOSING_LEADER, SEAT_UNDER_LOAD));
+            features.removeAll(Set.of(CLOSINGS, CLOSING_LEADER, SEAT_UNDER_LOAD, EXTRA_BLOCKS));
         }
         if (features.contains(FORGOTTEN_NODE)) {
             features.add(REWIND);
@@ -147,7 +157,10 @@ public enum Feature {
         }
         if (features.contains(TURNOVER)) {
             // It takes many blocks, and so the shortest interval.
-            features.remove(EARLY_BLOCKS);
+            features.remove(EXTRA_BLOCKS);
+        }
+        if (!features.contains(EXTRA_BLOCKS)) {
+            features.remove(FAULTY_LEADER);
         }
         if (features.contains(HOSTILE_PAYER)) {
             // What its victim is promised depends on the real limits.

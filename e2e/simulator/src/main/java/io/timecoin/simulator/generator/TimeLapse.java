@@ -62,7 +62,7 @@ public final class TimeLapse {
             network.after(
                     lived,
                     () -> {
-                        Instant wake = network.genesis().slotTime(network.due() + 1).minus(beforeSlot);
+                        Instant wake = network.genesis().schedule().slotAfter(network.now()).minus(beforeSlot);
                         // The timeouts of a shutdown run on the clock that stands still during a sleep.
                         boolean isStopping = network.up().stream().anyMatch(VirtualNode::isStopping);
                         if (!isAwake

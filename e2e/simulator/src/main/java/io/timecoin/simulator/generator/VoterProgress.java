@@ -4,9 +4,12 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Motion;
 import io.timecoin.simulator.actor.Drains;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.check.Situation;
+import io.timecoin.simulator.history.DecidedChain;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
@@ -131,6 +134,29 @@ public final class VoterProgress {
         return voter.core().finality().obstacles().stream()
                 .findFirst()
                 .map(obstacle -> "%s still approves no payment: %s".formatted(voter, obstacle));
+    }
+
+    /** Requires that a final payment gets an extra block, and waits for no slot. */
+    public void requirePromptBlock() {
+        if (payments.hasSpareCoins()) {
+            Hash txid = payments.submitTo(honestVoters().toList()).txid();
+            DecidedChain chain = simulation.history().chain();
+            network.poll(READY_WITHIN, () -> chain.heightOf(txid).isPresent(), "a final payment gets an extra block");
+        }
+    }
+
+    /** Switches a voter off for good, and requires that it loses its seat soon after its owner has given it up. */
+    public void requireUnseating(VirtualNode lost) {
+        if (network.members().size() <= Motion.TOLERANT_SEATS) {
+            return;
+        }
+        network.remove(lost);
+        network.nodes().forEach(node -> node.nameLost(lost));
+        network.poll(
+                READY_WITHIN.multipliedBy(3),
+                () -> !network.members().contains(lost.publicKey()),
+                "a voter that is named as lost is unseated");
+        simulation.reached(Situation.NAMED_LOST);
     }
 
     /** Requires that each honest voter votes above this height. */

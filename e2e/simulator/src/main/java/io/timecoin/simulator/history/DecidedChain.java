@@ -9,10 +9,12 @@ import io.timecoin.node.chain.RecoveryMark;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.Motion;
 import io.timecoin.simulator.network.Violation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,8 +30,8 @@ import java.util.TreeSet;
 
 /** The one chain of a run: for each height, the first block that any node committed. */
 public final class DecidedChain {
-    /** A block, with the UTXO digest, the membership and the rule set after it. */
-    public record Decided(Hash block, Hash utxo, Membership membership, RuleSet rules) {}
+    /** A block with its timestamp, and the UTXO digest, the membership and the rule set after it. */
+    public record Decided(Hash block, Instant time, Hash utxo, Membership membership, RuleSet rules) {}
 
     private record Spend(Hash txid, long height) {}
 
@@ -59,7 +61,13 @@ public final class DecidedChain {
     }
 
     private void record(Block block, Hash utxo, Membership after) {
-        blocks.add(new Decided(block.hash(), utxo, after, genesis.rulesAfter(block.header()).orElseThrow()));
+        blocks.add(
+                new Decided(
+                        block.hash(),
+                        Instant.ofEpochSecond(block.header().timestamp()),
+                        utxo,
+                        after,
+                        genesis.rulesAfter(block.header()).orElseThrow()));
         beginnings.putIfAbsent(after.number(), block.height());
         BlockTerms terms = BlockTerms.of(block).orElseThrow();
         if (closes(terms)) {
@@ -104,6 +112,29 @@ public final class DecidedChain {
             throw new Violation("nothing is decided at height " + height);
         }
         return blocks.get((int) height);
+    }
+
+    /** Returns the first slot after a block, by protocol.md and not by the code under test. */
+    public Instant slotAfter(long height) {
+        long interval = genesis.blockIntervalSeconds();
+        long slots = (at(height).time().getEpochSecond() - genesis.genesisTime()) / interval;
+        return Instant.ofEpochSecond(genesis.genesisTime() + (slots + 1) * interval);
+    }
+
+    /** Returns the timestamp of an extra block after this one, if honest voters make one there. */
+    public Optional<Instant> extraAfter(long height) {
+        return Optional.of(at(height).time().plusSeconds(5))
+                .filter(slotAfter(height)::isAfter)
+                .filter(_ -> at(height).rules().number() >= 5 && genesis.blockIntervalSeconds() > 10);
+    }
+
+    /** Returns the leader of a round. */
+    public PublicKey leader(long height, int round) {
+        MemberSet voters = votersAt(height);
+        Decided parent = at(height - 1);
+        return parent.rules().number() >= 5
+                ? List.copyOf(voters.keys()).get((int) ((height + round) % voters.size()))
+                : voters.leader(parent.block(), height, round).publicKey();
     }
 
     /** Returns the voters that decide a height. */

@@ -3,6 +3,7 @@ package io.timecoin.simulator.network;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.MasternodeReward;
@@ -63,25 +64,27 @@ public final class ByzantineLeader {
         MempoolView mempool = node.core().finality().contents();
         List<PendingView> payments = new ArrayList<>();
         honest.txids().forEach(txid -> mempool.pending(txid).ifPresent(payments::add));
-        BlockTerms terms = BlockTerms.of(honest.outline().block()).orElseThrow();
+        Block outline = honest.outline().block();
         List<Forgery> forgeries = new ArrayList<>(List.of(Forgery.values()));
         Collections.shuffle(forgeries, random);
         return forgeries.stream()
-                .flatMap(forgery -> forge(forgery, terms, payments).stream())
+                .flatMap(forgery -> forge(forgery, outline, payments).stream())
                 .findFirst()
                 .map(block -> ByzantineVoter.propose(honest.outline(), block, node.signer(), genesis.hash()))
                 .orElse(honest);
     }
 
     /** Returns empty if the payments do not allow this forgery. */
-    private Optional<Block> forge(Forgery forgery, BlockTerms terms, List<PendingView> right) {
+    private Optional<Block> forge(Forgery forgery, Block outline, List<PendingView> right) {
         return switch (forgery) {
-            case REPEATED_PAYMENT -> any(right).map(again -> build(terms, inserted(right, again, right.size())));
-            case CHILD_BEFORE_PARENT -> childBeforeParent(right).map(wrong -> build(terms, wrong));
+            case REPEATED_PAYMENT -> any(right).map(again -> build(outline, inserted(right, again, right.size())));
+            case CHILD_BEFORE_PARENT -> childBeforeParent(right).map(wrong -> build(outline, wrong));
             case UNCERTIFIED_PAYMENT ->
-                    any(uncertified(right)).map(one -> build(terms, inserted(right, one, right.size())));
+                    any(uncertified(right)).map(one -> build(outline, inserted(right, one, right.size())));
             case SHIFTED_REWARD ->
-                    right.isEmpty() ? Optional.empty() : Optional.of(withShiftedReward(build(terms, right)));
+                    right.isEmpty() || outline.isExtra()
+                            ? Optional.empty()
+                            : Optional.of(withShiftedReward(build(outline, right)));
         };
     }
 
@@ -153,12 +156,13 @@ public final class ByzantineLeader {
         return all;
     }
 
-    private Block build(BlockTerms terms, List<PendingView> payments) {
+    private Block build(Block outline, List<PendingView> payments) {
         return BlockBuilder.next(
                 genesis,
                 node.disk().head(),
                 node.disk().membership(),
-                terms,
+                BlockKind.of(outline),
+                BlockTerms.of(outline).orElseThrow(),
                 payments.stream().map(PendingView::transaction).toList(),
                 payments.stream().mapToLong(PendingView::fee).sum());
     }

@@ -2,6 +2,7 @@ package io.timecoin.simulator.network;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.HeightContext;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
@@ -41,7 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Simulates a node's store, the only state that survives a crash. Batches are written atomically. {@code StoreContract}
@@ -55,7 +56,7 @@ public final class VirtualDisk {
             ChainState state,
             List<UtxoChange> changes,
             Membership membership,
-            LongSupplier heightDue) {}
+            Supplier<Abstention.Due> due) {}
 
     private final TreeMap<Long, CertifiedBlock> blocks = new TreeMap<>();
     private Optional<Bytes> record = Optional.empty();
@@ -84,6 +85,7 @@ public final class VirtualDisk {
     private long missedSlots;
     private Map<PublicKey, Duration> absences = Map.of();
     private ChainState head;
+    private boolean isHeadUnreadable;
     private Membership membership;
 
     /** Creates a new store, whose repairs read this clock. */
@@ -95,7 +97,7 @@ public final class VirtualDisk {
                         ChainState.genesis(genesis),
                         genesis.changes(),
                         Membership.genesis(genesis.memberSet()),
-                        () -> Abstention.heightDue(genesis, clock.instant())));
+                        () -> Abstention.due(genesis.schedule(), clock.instant())));
     }
 
     private VirtualDisk(Origin origin) {
@@ -113,15 +115,23 @@ public final class VirtualDisk {
         repair();
     }
 
+    /** Damages the row of the head, so that the repair which must follow cannot tell how far the store had got. */
+    public void damageHead() {
+        isHeadUnreadable = true;
+    }
+
     private RepairMarks repair() {
         ReplacedStore old =
                 new ReplacedStore(
-                        new ReplacedStore.Head.At(height(), head.hash()),
+                        isHeadUnreadable
+                                ? new ReplacedStore.Head.Unreadable()
+                                : new ReplacedStore.Head.At(height(), head.hash()),
                         membership.number(),
                         membership.branch().firstSet(),
                         record().map(ConsensusRecord::height).orElse(0L),
                         ReplacedStore.Loss.NOTHING);
-        RepairMarks marks = payments.keepOnlySigningState(old, origin.state().hash(), origin.heightDue().getAsLong());
+        RepairMarks marks = payments.keepOnlySigningState(old, origin.state().hash(), origin.due().get());
+        isHeadUnreadable = false;
         rewind = Optional.empty();
         rewindWitnesses = RewindWitnesses.NONE;
         startAtGenesis();
@@ -257,6 +267,17 @@ public final class VirtualDisk {
         return origin.genesis().rulesAfter(blocks.lastEntry().getValue().block().header()).orElseThrow();
     }
 
+    /** Returns the context of the height above the head. */
+    public HeightContext next() {
+        long height = height() + 1;
+        return new HeightContext(
+                membership.branch().votingId(origin.state().hash(), height),
+                height,
+                head.hash(),
+                membership.set(),
+                rules());
+    }
+
     /** Writes one batch. */
     public void write(List<Write> batch) {
         batch.forEach(this::write);
@@ -284,6 +305,7 @@ public final class VirtualDisk {
             case Write.SaveRival(Hash txid, Hash rival) -> payments.saveRival(txid, rival);
             case Write.ForgetPayments() -> payments.forgetPayments();
             case Write.LocksLost(long through) -> payments.locksLost(through);
+            case Write.LostHeadDated() -> payments.lostHeadDated();
             case Write.Contest(OutPoint outpoint, long lockedAt) -> payments.contest(outpoint, lockedAt);
             case Write.SaveReported(var payment) -> payments.saveReported(payment);
             case Write.DeleteReported(Hash txid, Hash awaited) -> payments.deleteReported(txid, awaited);
@@ -368,7 +390,8 @@ public final class VirtualDisk {
                         head.height(),
                         head.hash(),
                         head.timestamp(),
-                        head.utxo().apply(List.of(new UtxoChange.Created(invented))));
+                        head.utxo().apply(List.of(new UtxoChange.Created(invented))),
+                        head.carriedFees());
     }
 
     public StoredChain load() {

@@ -2,9 +2,11 @@ package io.timecoin.simulator.network;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.core.finality.FinalityWire;
@@ -78,7 +80,7 @@ public final class VirtualNetwork {
         this.genesis = genesis(signers, blockInterval, admission, rules, coins);
         this.chainId = genesis.hash();
         this.genesisCoins = genesis.changes().stream().map(UtxoChange::utxo).toList();
-        this.time = new VirtualTime(genesis.slotTime(1).minusSeconds(1), random);
+        this.time = new VirtualTime(genesis.schedule().slot(1).minusSeconds(1), random);
         this.blankDisk = new VirtualDisk(genesis, time::now);
         this.conditions = new LinkConditions(random);
         this.links = new VirtualLinks(time, conditions, random);
@@ -220,9 +222,8 @@ public final class VirtualNetwork {
 
     /** The same for any round. */
     public VirtualNode leader(int round) {
-        var head = highest().disk().head();
-        Member leader = members().leader(head.hash(), head.height() + 1, round);
-        return nodes.stream().filter(node -> node.publicKey().equals(leader.publicKey())).findFirst().orElseThrow();
+        PublicKey leader = highest().disk().next().leader(round);
+        return nodes.stream().filter(node -> node.publicKey().equals(leader)).findFirst().orElseThrow();
     }
 
     public void start(VirtualNode node) {
@@ -304,7 +305,7 @@ public final class VirtualNetwork {
 
     /** Runs until this long before the next slot that is at least so far away. The hosts may sleep meanwhile. */
     public void runUntilBeforeSlot(Duration lead) {
-        Instant next = genesis.slotTime(due() + 1).minus(lead);
+        Instant next = genesis.schedule().slotAfter(now()).minus(lead);
         Instant end = next.isBefore(now()) ? next.plus(blockInterval()) : next;
         while (now().isBefore(end)) {
             run(Collections.min(List.of(Duration.between(now(), end), Duration.ofSeconds(1))));
@@ -419,12 +420,24 @@ public final class VirtualNetwork {
      * not wait for their slots.
      */
     public Duration untilNextSlot() {
-        Duration wait = Duration.between(now(), genesis.slotTime(height() + 1));
+        Duration wait = Duration.between(now(), nextSlot());
         return wait.compareTo(blockInterval()) > 0 ? wait : blockInterval();
     }
 
-    /** The height whose slot opened last. */
+    /** Returns the slot of the next scheduled block above the highest head. */
+    public Instant nextSlot() {
+        return genesis.schedule().slotAfter(highest().disk().head().time());
+    }
+
+    /** Whether the voters of the highest head make extra blocks. */
+    public boolean hasExtraBlocks() {
+        return Schedule.hasExtraBlocks(highest().disk().rules().number(), blockInterval());
+    }
+
+    /** Returns the height that the chain has once it is on schedule: the slots so far, and the extra blocks. */
     public long due() {
-        return Duration.between(genesis.slotTime(0), now()).toNanos() / blockInterval().toNanos();
+        Schedule schedule = genesis.schedule();
+        ChainState head = highest().disk().head();
+        return head.height() + schedule.slotNumber(now()) - schedule.slotNumber(head.time());
     }
 }

@@ -61,6 +61,7 @@ public final class VirtualNodeConfig {
     }
 
     private final Set<NodeId> endorsed = new TreeSet<>();
+    private final Set<NodeId> lost = new TreeSet<>();
     private Set<Hash> forgotten = Set.of();
     private boolean hasHistory;
     private boolean postponesActivation;
@@ -83,6 +84,7 @@ public final class VirtualNodeConfig {
                     Capability.NOTICES,
                     Capability.COMPACT,
                     Capability.HEADS,
+                    Capability.EXTRA_BLOCKS,
                     Capability.CLAIMS,
                     Capability.PROPOSALS,
                     Capability.CHAINS);
@@ -192,6 +194,15 @@ public final class VirtualNodeConfig {
 
     void endorse(NodeId masternode) {
         endorsed.add(masternode);
+    }
+
+    void nameLost(NodeId voter) {
+        lost.add(voter);
+    }
+
+    /** The voters that its owner has given up. */
+    Set<NodeId> lost() {
+        return Set.copyOf(lost);
     }
 
     /** The masternodes that its owner has endorsed. */

@@ -3,14 +3,18 @@ package io.timecoin.simulator.scenario;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.simulator.actor.Treasury;
 import io.timecoin.simulator.check.InclusionChecker;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -69,7 +73,11 @@ final class CapacityScenarios {
      */
     static void fullBlock(Simulation simulation, int scale) {
         int payments = FULL_BLOCK / scale;
-        VirtualNetwork network = running(simulation, 10, TEN_MINUTES);
+        // With extra blocks, no such backlog would wait for the slot.
+        VirtualNetwork network =
+                simulation.network(10, TEN_MINUTES, AdmissionRule.CLOSED, RuleSet.FOURTH, Treasury.allocations());
+        network.startAll();
+        network.run(STARTUP_TIME);
         network.conditions().latency(Duration.ofMillis(50), Duration.ofMillis(50));
         network.conditions().bandwidth(50_000_000 / scale);
         Treasury treasury = new Treasury(network);
@@ -77,7 +85,7 @@ final class CapacityScenarios {
         simulation.require(becomesFinal(network, network.node(0), coins), describe(coins) + " is refused");
         requireInBlocks(network, List.of(coins));
         long height = network.height() + 1;
-        network.run(Duration.between(network.now(), network.genesis().slotTime(height)).minusMinutes(1));
+        network.run(Duration.between(network.now(), network.genesis().schedule().slot(height)).minusMinutes(1));
 
         int burst = payments / 10;
         for (int sent = 0; sent < payments; sent += burst) {
@@ -92,7 +100,7 @@ final class CapacityScenarios {
             network.startAll();
             network.run(sent == payments / 2 ? STARTUP_TIME : Duration.ZERO);
         }
-        network.run(Duration.between(network.now(), network.genesis().slotTime(height)));
+        network.run(Duration.between(network.now(), network.genesis().schedule().slot(height)));
 
         network.awaitHeight(Duration.ofSeconds(2), height, "the full block is decided");
         CertifiedBlock block = network.node(0).block(height).orElseThrow();
@@ -102,15 +110,21 @@ final class CapacityScenarios {
                 bytes > BlockRules.MAX_BLOCK_BYTES * 0.999 / scale, "the block has only " + bytes + " bytes");
     }
 
-    /** A chain of a thousand payments between two blocks fits into one block. */
+    /** A chain of a thousand payments does not wait for blocks, and each block takes all of it that is old enough. */
     static void longChain(Simulation simulation) {
         VirtualNetwork network = running(simulation, 4, TEN_MINUTES);
         long height = network.height();
-
+        Instant start = network.now();
         List<Transaction> chain = submitChain(simulation, network, new Treasury(network), 1_000);
 
         requireInBlocks(network, chain);
-        simulation.require(network.height() == height + 1, "the chain takes several blocks");
+        simulation.require(
+                network.height()
+                                <= height
+                                        + 1
+                                        + Duration.between(start, network.now()).dividedBy(Schedule.EXTRA_BLOCK_GAP)
+                        && network.now().isBefore(start.plus(TEN_MINUTES.dividedBy(10))),
+                "the chain waits for blocks");
     }
 
     private static VirtualNetwork running(Simulation simulation, int size, Duration interval) {

@@ -29,7 +29,7 @@ final class ConnectionScenarios {
             VirtualNetwork network = connected(simulation, size);
             Duration outage = Duration.ofSeconds(seconds);
             Duration beforeSlot = Duration.ofMillis(random.nextLong(1, Math.min(seconds, 500) * 1_000L));
-            network.run(Duration.between(network.now(), network.genesis().slotTime(2)).minus(beforeSlot));
+            network.run(Duration.between(network.now(), network.genesis().schedule().slot(2)).minus(beforeSlot));
 
             network.cutOff(network.nodes().subList(0, random.nextInt(size / 3 + 1, size + 1)));
             Transaction payment = new Treasury(network).pay(1, 2);

@@ -8,6 +8,7 @@ import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.simulator.actor.Churn;
 import io.timecoin.simulator.actor.ConflictingPayer;
 import io.timecoin.simulator.actor.DeadPayments;
+import io.timecoin.simulator.actor.FaultyLeader;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.FrozenCoins;
 import io.timecoin.simulator.actor.HonestOwner;
@@ -33,7 +34,6 @@ import io.timecoin.simulator.generator.Activation;
 import io.timecoin.simulator.generator.Boundaries;
 import io.timecoin.simulator.generator.DiskReplacements;
 import io.timecoin.simulator.generator.DoubleSpends;
-import io.timecoin.simulator.generator.EarlyRequests;
 import io.timecoin.simulator.generator.Episodes;
 import io.timecoin.simulator.generator.FaultInjector;
 import io.timecoin.simulator.generator.Feature;
@@ -41,10 +41,12 @@ import io.timecoin.simulator.generator.GeneratedChain;
 import io.timecoin.simulator.generator.GeneratedSetup;
 import io.timecoin.simulator.generator.LaggingVoter;
 import io.timecoin.simulator.generator.Mishaps;
+import io.timecoin.simulator.generator.OwnerRequests;
 import io.timecoin.simulator.generator.Owners;
 import io.timecoin.simulator.generator.PausedVoters;
 import io.timecoin.simulator.generator.Roles;
 import io.timecoin.simulator.generator.TimeLapse;
+import io.timecoin.simulator.generator.UnreadableHead;
 import io.timecoin.simulator.generator.VoterProgress;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
@@ -77,8 +79,8 @@ final class GeneratedScenario {
     /** Intervals at which a quiet stretch is few enough blocks. */
     private static final List<Integer> LONG_INTERVAL_SECONDS = List.of(5, 30, 600);
 
-    /** The shortest interval that allows early blocks, and the default. */
-    private static final List<Integer> EARLY_INTERVAL_SECONDS = List.of(60, 600);
+    /** The shortest interval that has extra blocks, one with room for some, and the default. */
+    private static final List<Integer> EXTRA_INTERVAL_SECONDS = List.of(11, 60, 600, 600);
 
     /** Coins beyond the spender's own, so that payments can last for the whole run. */
     private static final List<Integer> EXTRA_COINS = List.of(0, 0, 60, 200);
@@ -154,7 +156,7 @@ final class GeneratedScenario {
     private final TimeLapse time;
     private final VoterProgress progress;
     private final Episodes episodes;
-    private final EarlyRequests early;
+    private final OwnerRequests requests;
     private final PausedVoters closings;
     private final Activation activation;
     private final List<VirtualNode> guests = new ArrayList<>();
@@ -200,7 +202,7 @@ final class GeneratedScenario {
         this.mishaps = new Mishaps(network, random, faults, owners, time);
         this.progress = new VoterProgress(simulation, network, fresh);
         this.episodes = new Episodes(simulation, network, random, setup, faults, owners, roles, progress);
-        this.early = new EarlyRequests(simulation, network, random, faults, owners, features);
+        this.requests = new OwnerRequests(simulation, network, random, faults, owners, features);
         this.closings = new PausedVoters(simulation, network, random, faults, owners, doubleSpends, fresh, roles);
         this.activation = new Activation(simulation, network, random, setup, faults, fresh);
         this.boundaries = new Boundaries(simulation, network, random, faults, owners, mishaps, roles, features);
@@ -213,8 +215,8 @@ final class GeneratedScenario {
      * the shortest.
      */
     private Duration anyInterval() {
-        if (has(Feature.EARLY_BLOCKS)) {
-            return Duration.ofSeconds(any(EARLY_INTERVAL_SECONDS));
+        if (has(Feature.EXTRA_BLOCKS)) {
+            return Duration.ofSeconds(any(EXTRA_INTERVAL_SECONDS));
         }
         boolean isLong = has(Feature.QUIET_STRETCHES) || (has(Feature.LONE_CERTIFICATES) && !has(Feature.TURNOVER));
         List<Integer> seconds = isLong ? LONG_INTERVAL_SECONDS : INTERVAL_SECONDS;
@@ -235,6 +237,9 @@ final class GeneratedScenario {
         }
         if (has(Feature.OVERLOAD)) {
             coins.addAll(PaddedPayer.allocations());
+        }
+        if (has(Feature.FAULTY_LEADER)) {
+            coins.addAll(FaultyLeader.allocations());
         }
         return coins;
     }
@@ -408,7 +413,7 @@ final class GeneratedScenario {
             case FLOODS -> flooder.ifPresent(episodes::flood);
             case RECOVERY -> owners.recover(guests);
             case QUIET_STRETCHES -> keepQuiet();
-            case EARLY_BLOCKS -> early.runAhead(node, fullNodes);
+            case EXTRA_BLOCKS -> requests.request(node, fullNodes);
             case ACTIVATION -> activate();
             case CLOSINGS -> closings.strike(node, has(Feature.LOST_DISK));
             case CLOSING_LEADER -> new ClosingLeader(simulation, network, random, roles.liar(), fresh).propose();
@@ -420,6 +425,7 @@ final class GeneratedScenario {
                     FROZEN_SEATS,
                     OLD_RULES,
                     NEW_RULES,
+                    FAULTY_LEADER,
                     SEAT_UNDER_LOAD -> {}
         }
     }
@@ -497,7 +503,7 @@ final class GeneratedScenario {
             hostile.attack();
         }
         // Enough fast clocks decide blocks early, and no further block is due until time catches
-        // up. Those that owners asked for have been followed by one on schedule.
+        // up.
         network.await(
                 Duration.ofSeconds(FaultInjector.MAX_SKEW_SECONDS),
                 () -> network.due() >= network.height(),
@@ -522,6 +528,40 @@ final class GeneratedScenario {
         if (has(Feature.LOST_DISK) && activation.isComplete()) {
             replaceDisks();
         }
+        if (has(Feature.EXTRA_BLOCKS) && network.hasExtraBlocks()) {
+            requireExtraBlocks();
+        }
+    }
+
+    /** Requires what extra blocks promise on a healthy network, whatever a leader or a repair does. */
+    private void requireExtraBlocks() {
+        progress.requireApprovals();
+        time.stayAwakeDuring(progress::requirePromptBlock);
+        VirtualNode liar = roles.liar();
+        if (has(Feature.FAULTY_LEADER) && liar.isUp() && network.members().contains(liar.publicKey())) {
+            abuseTurns(new FaultyLeader(simulation, network, liar));
+        }
+        VirtualNode last = progress.honestVoters().toList().getLast();
+        if (has(Feature.REPAIRS) && !liar.isByzantine() && last != roles.archive() && network.members().faulty() > 0) {
+            time.stayAwakeDuring(() -> new UnreadableHead(simulation, network, fresh, progress).repair(last));
+            progress.requireApprovals();
+        }
+        if (has(Feature.OUTAGES) && chain.admission() != AdmissionRule.CLOSED && !liar.isByzantine()) {
+            time.stayAwakeDuring(() -> progress.requireUnseating(last));
+        }
+    }
+
+    private void abuseTurns(FaultyLeader leader) {
+        time.stayAwakeDuring(() -> {
+            leader.keepTurn();
+            leader.proposeAheadOfSlot();
+            if (network.members().size() == SMALL_NETWORK) {
+                leader.pauseOnEachTurn();
+            } else {
+                leader.pauseOneVoter();
+            }
+            leader.delayScheduledBlock();
+        });
     }
 
     private void replaceDisks() {

@@ -53,8 +53,7 @@ enum HaltScenario {
                 isFinal || !operator.isTrue(ConditionType.PAYMENTS_FINAL),
                 this + ": a payment does not become final, and PaymentsFinal is true");
         network.run(interval);
-        boolean blocksCome =
-                network.genesis().slotTime(network.height() + 1).plus(REPORT_DEADLINE).isAfter(network.now());
+        boolean blocksCome = network.nextSlot().plus(REPORT_DEADLINE).isAfter(network.now());
         simulation.require(
                 blocksCome == operator.isTrue(ConditionType.BLOCKS_ADVANCING),
                 "%s: height %d of %d, but %s"

@@ -130,7 +130,7 @@ final class HandoverScenarios {
                 STEP_TIMEOUT,
                 () -> network.highest().disk().membership().asksToLeave(network.node(4).publicKey()),
                 "a block holds the request to leave");
-        Instant late = network.genesis().slotTime(network.height() + 1).minusMillis(400);
+        Instant late = network.nextSlot().minusMillis(400);
         network.run(Duration.between(network.now(), late));
     }
 }

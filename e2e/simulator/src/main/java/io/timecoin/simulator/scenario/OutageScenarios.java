@@ -107,7 +107,7 @@ public final class OutageScenarios {
 
     /** Runs until 100 ms before the slot of this height, then crashes the next leader and returns it. */
     private static VirtualNode crashLeaderBefore(VirtualNetwork network, long height) {
-        Instant slot = network.genesis().slotTime(height);
+        Instant slot = network.genesis().schedule().slot(height);
         network.run(Duration.between(network.now(), slot).minusMillis(100));
         VirtualNode leader = network.nextLeader();
         leader.crash();

@@ -2,7 +2,6 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.RuleSet;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.simulator.actor.OpenChain;
@@ -111,8 +110,7 @@ final class UnseatingScenarios {
     }
 
     private static Member firstLeader(VirtualNetwork network, long height) {
-        Hash below = network.highest().block(height - 1).orElseThrow().block().hash();
-        return network.members().leader(below, height, 0);
+        return network.members().leaderInTurn(height, 0);
     }
 
     /** Of four voters one equivocates and one is cut off for hours. With three seats, the liar could fork the chain. */

@@ -38,6 +38,7 @@ class DiskSnapshotsTest {
         putBack(node, snapshot);
 
         startAlone(network, node, Duration.ofSeconds(alone), restarted);
+        network.poll(Duration.ofMinutes(1), () -> node.status().readiness().abstention().isPresent(), "it notices");
 
         assertThat(node.height()).isEqualTo(network.height());
         assertThat(node.status().payments().reason()).isEqualTo(Payments.ABSTAINS);
@@ -89,8 +90,9 @@ class DiskSnapshotsTest {
         network.run(LONG_INTERVAL.plusMinutes(1));
 
         startAlone(network, node, Duration.ofSeconds(15), restarted);
+        network.run(Duration.ofMinutes(1));
 
-        assertThat(node.height()).isEqualTo(network.height());
+        assertThat(node.height()).isEqualTo(network.height()).isEqualTo(3);
         assertThat(node.status().payments().approves()).isTrue();
         assertThat(node.status().readiness().ready()).isTrue();
     }
@@ -151,6 +153,5 @@ class DiskSnapshotsTest {
             network.start(node);
         }
         network.heal();
-        network.run(Duration.ofMinutes(1));
     }
 }

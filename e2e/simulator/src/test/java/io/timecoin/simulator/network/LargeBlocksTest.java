@@ -58,7 +58,8 @@ class LargeBlocksTest {
         payments = Stream.generate(() -> treasury.pay(1, OUTPUTS)).limit(2 * SLICES).toList();
         for (Transaction payment : payments) {
             network.node(0).deliver(new NodeEvent.Submitted(0, payment));
-            network.run(Duration.ofSeconds(1));
+            // All of them are final, and old enough, when the pause after the first block ends.
+            network.run(Duration.ofMillis(400));
         }
     }
 

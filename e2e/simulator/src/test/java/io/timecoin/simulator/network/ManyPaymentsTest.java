@@ -73,7 +73,7 @@ class ManyPaymentsTest {
     @Test
     void aNodeThatFindsTheVotesQueuedBehindTheProposalDownloadsNothing() {
         VirtualNode late = network.leader(1);
-        network.run(Duration.between(network.now(), network.genesis().slotTime(height)).minusMillis(100));
+        network.run(Duration.between(network.now(), network.genesis().schedule().slot(height)).minusMillis(100));
         late.slowDisk(Duration.ofSeconds(2));
         submit(late, treasury.pay(1, 1));
 

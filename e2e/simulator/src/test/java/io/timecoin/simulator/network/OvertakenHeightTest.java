@@ -82,7 +82,7 @@ class OvertakenHeightTest {
     }
 
     private Signer leader(long height, int round) {
-        var key = network.genesis().memberSet().leader(block(height - 1).block().hash(), height, round).publicKey();
+        var key = network.genesis().memberSet().leaderInTurn(height, round).publicKey();
         return network.nodes().stream()
                 .map(VirtualNode::signer)
                 .filter(signer -> signer.publicKey().equals(key))

@@ -103,7 +103,7 @@ class PresenceTest {
     /** Runs until one second before the slot of the fourth block. */
     private void runUntilJustBeforeASlot() {
         network.startAll();
-        network.run(Duration.between(network.now(), network.genesis().slotTime(4)).minusSeconds(1));
+        network.run(Duration.between(network.now(), network.genesis().schedule().slot(4)).minusSeconds(1));
     }
 
     private boolean isReady() {

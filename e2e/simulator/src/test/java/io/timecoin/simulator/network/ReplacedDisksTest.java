@@ -7,6 +7,7 @@ import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.status.VoterAbstention;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
+import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
@@ -66,6 +67,8 @@ class ReplacedDisksTest {
     @Test
     void aMuteVoterLetsNoOtherStopAndStaysWhileBlocksNeedIt() {
         VirtualNetwork network = start(4);
+        // Otherwise the others would settle within seconds.
+        network.conditions().drop((from, _, message) -> from == network.node(0) && message instanceof FinalityMessage);
         VirtualNode mute = replaceDisk(network, 0);
         network.await(INTERVAL.multipliedBy(3), () -> mute.status().signsBlocks(), "it signs blocks");
 
@@ -155,7 +158,7 @@ class ReplacedDisksTest {
         VirtualNode liar = network.node(1);
         VirtualDisk outdated = liar.disk().snapshot();
         network.node(2).crash();
-        network.await(INTERVAL.multipliedBy(5), () -> network.height() >= 6, "blocks continue");
+        network.await(INTERVAL.multipliedBy(5), () -> network.reached(6), "blocks continue");
         network.crashAll();
         simulation.exclude(liar);
         liar.disk().putBack(outdated);

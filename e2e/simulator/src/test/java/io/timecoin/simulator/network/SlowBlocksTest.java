@@ -23,7 +23,7 @@ class SlowBlocksTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 
     private final Simulation simulation = new Simulation(1, List.of());
-    private final VirtualNetwork network = simulation.network(4, INTERVAL, List.of());
+    private VirtualNetwork network = simulation.network(4, INTERVAL, List.of());
     private final List<ShutdownReason> stops = new ArrayList<>();
 
     @Test
@@ -132,7 +132,8 @@ class SlowBlocksTest {
     }
 
     @Test
-    void aMasternodeThatLostItsDiskAbstainsFromTwoBlocksAndCountsAfterTheThird() {
+    void withoutExtraBlocksAMasternodeThatLostItsDiskAbstainsFromTwoBlocksAndCountsAfterTheThird() {
+        network = simulation.network(4, INTERVAL, AdmissionRule.CLOSED, RuleSet.FOURTH, List.of());
         runUntil(2, SOON);
         VirtualNode reset = network.node(3);
         reset.crash();
@@ -159,7 +160,7 @@ class SlowBlocksTest {
         old.nodes().forEach(node -> node.config().configure(RuleSettings.agreeingAfter(agreeAfter)));
 
         old.startAll();
-        old.run(Duration.between(old.now(), old.genesis().slotTime(2).plus(SOON)));
+        old.run(Duration.between(old.now(), old.genesis().schedule().slot(2).plus(SOON)));
 
         assertThat(old.node(0).status().rules().inForce()).isEqualTo(begun ? 2 : 1);
     }
@@ -169,7 +170,7 @@ class SlowBlocksTest {
         if (network.up().isEmpty()) {
             network.startAll();
         }
-        network.run(Duration.between(network.now(), network.genesis().slotTime(height).plus(afterSlot)));
+        network.run(Duration.between(network.now(), network.genesis().schedule().slot(height).plus(afterSlot)));
     }
 
     private static boolean isReady(VirtualNode node) {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.wire.BlockMessage.BlockResponse;
@@ -64,7 +66,8 @@ class WithheldDataTest {
 
     @Test
     void aCertificateIsFetchedInRoundZeroAlthoughTheFirstTwoVotersAskedLackIt() {
-        VirtualNetwork network = started(7);
+        // Each voter that lacks it costs a second, which only a chain without extra blocks allows in round 0.
+        VirtualNetwork network = started(7, RuleSet.FOURTH);
         List<VirtualNode> lacking =
                 network.nodes().stream()
                         .sorted(Comparator.comparing(node -> node.signer().publicKey()))
@@ -113,9 +116,13 @@ class WithheldDataTest {
     }
 
     private VirtualNetwork started(int voters) {
+        return started(voters, RuleSet.NEWEST);
+    }
+
+    private VirtualNetwork started(int voters, RuleSet rules) {
         VirtualNetwork network =
                 new Simulation(1, List.of((_, effect) -> note(effect)))
-                        .network(voters, INTERVAL, Treasury.allocations());
+                        .network(voters, INTERVAL, AdmissionRule.CLOSED, rules, Treasury.allocations());
         network.startAll();
         network.await(INTERVAL.multipliedBy(2), () -> network.reached(1), "the first block");
         proposed.clear();

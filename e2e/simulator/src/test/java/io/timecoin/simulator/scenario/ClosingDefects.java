@@ -235,17 +235,6 @@ public final class ClosingDefects {
                             Feature.CLOSING_LEADER),
                     new Planted(
                             new Defect(
-                                    "an early block may close",
-                                    "node.core.rules.RulesDriver",
-                                    "isBeforeSlot",
-                                    new Defect.Returns(false),
-                                    Scenario.GENERATED,
-                                    "pauses its payments before the slot",
-                                    222),
-                            Feature.NEW_RULES,
-                            Feature.EARLY_BLOCKS),
-                    new Planted(
-                            new Defect(
                                     "a replayed closing block deletes later locks",
                                     "node.finality.store.BufferedStore",
                                     "isReplayed",

@@ -316,28 +316,12 @@ class GeneratedScenarioTest {
                                     new Defect.Returns(0L),
                                     Scenario.GENERATED,
                                     "bytes more after the flood"),
-                            Feature.FLOODS),
-                    new Planted(
-                            new Defect(
-                                    "a slot opens on request however far away it is",
-                                    "node.core.consensus.SlotTimer",
-                                    "refusal",
-                                    new Defect.Returns(Optional.empty()),
-                                    Scenario.GENERATED,
-                                    "before its slot"),
-                            Feature.EARLY_BLOCKS),
-                    new Planted(
-                            new Defect(
-                                    "a repair assumes that no block is early",
-                                    "node.core.consensus.Abstention",
-                                    "heightDue",
-                                    new Defect.CallReturns("limit", 0),
-                                    Scenario.GENERATED,
-                                    "the repair of a lost store would assume"),
-                            Feature.EARLY_BLOCKS));
+                            Feature.FLOODS));
 
     static final List<Planted> DEFECTS =
-            Stream.of(GENERAL, ClosingDefects.ALL, LostDiskDefects.ALL).flatMap(List::stream).toList();
+            Stream.of(GENERAL, ClosingDefects.ALL, LostDiskDefects.ALL, ExtraBlockDefects.ALL)
+                    .flatMap(List::stream)
+                    .toList();
 
     private static final DefectiveBuild BUILD = new DefectiveBuild(DEFECTS.stream().map(Planted::defect).toList());
 

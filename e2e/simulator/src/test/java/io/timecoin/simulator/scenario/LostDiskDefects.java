@@ -77,14 +77,14 @@ final class LostDiskDefects {
                     new Planted(
                             new Defect(
                                     "a certificate does not make a lagging voter ask for heights",
-                                    "node.core.consensus.ConsensusDriver",
-                                    "isDue",
+                                    "node.core.consensus.ConsensusRouter",
+                                    "mayLackSeveralBlocks",
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "syncs the other missed blocks",
                                     65),
                             Feature.OUTAGES,
-                            Feature.EARLY_BLOCKS));
+                            Feature.EXTRA_BLOCKS));
 
     private LostDiskDefects() {}
 }

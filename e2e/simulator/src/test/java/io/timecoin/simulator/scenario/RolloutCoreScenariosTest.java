@@ -121,7 +121,7 @@ class RolloutCoreScenariosTest {
                         .map(node -> node.status().startedAt())
                         .max(Instant::compareTo)
                         .orElseThrow();
-        assertThat(cluster.network.genesis().slotTime(cluster.network.height() - 2)).isBefore(lastStart);
+        assertThat(cluster.network.genesis().schedule().slot(cluster.network.height() - 2)).isBefore(lastStart);
     }
 
     @Test

@@ -203,14 +203,6 @@ class ScenarioTest {
         run(Scenario.GENERATED, seed);
     }
 
-    /** Two voters were asked for an early block, and drew a leader into that height which wanted a closing block. */
-    @ParameterizedTest
-    @ValueSource(longs = 5_145)
-    @Tag("nightly")
-    void aVoterThatFollowsIntoAnEarlyHeightMayPause(long seed) {
-        run(Scenario.GENERATED, seed);
-    }
-
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {

@@ -30,8 +30,8 @@ public final class SeatDefects {
                             "the set number is"),
                     new Defect(
                             "all motions share one pause",
-                            "node.rules.ProposalBackoff",
-                            "allows|pause",
+                            "node.step.Backoff",
+                            "allows|start",
                             new Defect.IgnoresArgument(),
                             Scenario.SEVEN_SHRINK_TO_FOUR,
                             "do not propose to unseat",

@@ -3,6 +3,7 @@ package io.timecoin.node.accounts;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
+import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
@@ -61,7 +62,10 @@ public final class RelayAccounts {
      */
     public boolean admit(Optional<PublicKey> sender, PublicKey author, Message message, Instant now) {
         boolean isShort =
-                message instanceof BlockVote || message instanceof MasternodeMessage || message instanceof MemberNotice;
+                message instanceof BlockVote
+                        || message instanceof MasternodeMessage
+                        || message instanceof MemberNotice
+                        || message instanceof ExtensionMessage.ExtraBlockRequest;
         long bytes = isShort ? SHORT_BYTES : Math.max(MIN_BYTES, Footprint.of(message));
         Account ofAuthor = new Account(sender, Optional.of(author), isShort);
         Account ofOthers = new Account(sender, Optional.empty(), isShort);

@@ -11,6 +11,9 @@ public sealed interface ConsensusEvent {
     /** The slot of the height has opened by the local clock. */
     record SlotOpened() implements ConsensusEvent {}
 
+    /** This voter has a reason to decide the height before its slot. */
+    record ExtraOpened() implements ConsensusEvent {}
+
     record ProposalReceived(Verified<Proposal> proposal) implements ConsensusEvent {}
 
     record VoteReceived(Verified<Vote> vote) implements ConsensusEvent {}

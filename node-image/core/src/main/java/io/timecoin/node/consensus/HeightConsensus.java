@@ -8,6 +8,7 @@ import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
@@ -35,7 +36,11 @@ public final class HeightConsensus {
     private final KnownBlocks blocks = new KnownBlocks();
     private final Set<PublicKey> heard = new TreeSet<>();
 
-    private boolean slotOpen;
+    private boolean isOpened;
+
+    /** The kind of block that is right by this node's clock. */
+    private BlockKind dueKind;
+
     private final Optional<ConsensusRecord> restored;
     private Optional<CommitCertificate> received = Optional.empty();
     private Optional<DecidedHeight> decided = Optional.empty();
@@ -45,16 +50,22 @@ public final class HeightConsensus {
      *
      * @param signer this node's key; a node that is not a voter at this height only follows
      * @param restored the record of this height from before a restart, if any
+     * @param dueKind the kind of block that is right until {@link ConsensusEvent.SlotOpened}
      * @throws IllegalArgumentException if the record is for another height or holds messages of another key
      */
     public HeightConsensus(
-            HeightContext context, Optional<Signer> signer, Timeouts timeouts, Optional<ConsensusRecord> restored) {
+            HeightContext context,
+            Optional<Signer> signer,
+            Timeouts timeouts,
+            Optional<ConsensusRecord> restored,
+            BlockKind dueKind) {
         this.context = context;
+        this.dueKind = dueKind;
         this.votes = new HeightVotes(context.members().honestWitness());
         this.own =
                 signer.filter(key -> context.members().contains(key.publicKey()))
                         .map(key -> new OwnMessages(context, key));
-        this.rounds = new Rounds(context, own, votes, proposals, blocks, timeouts, heard::contains, out);
+        this.rounds = new Rounds(context, own, votes, proposals, blocks, timeouts, heard::contains, this::dueKind, out);
         this.restored = restored;
         restored.ifPresent(this::restoreOwn);
     }
@@ -115,6 +126,11 @@ public final class HeightConsensus {
         return rounds.round();
     }
 
+    /** Returns the kind of block that this node proposes now, and prevotes for of its own accord. */
+    public BlockKind dueKind() {
+        return dueKind;
+    }
+
     /** Returns the current round, step and leader. */
     public ConsensusView view() {
         int round = rounds.round();
@@ -143,7 +159,11 @@ public final class HeightConsensus {
 
     private void handle(ConsensusEvent event) {
         switch (event) {
-            case ConsensusEvent.SlotOpened() -> slotOpen = true;
+            case ConsensusEvent.SlotOpened() -> {
+                isOpened = true;
+                dueKind = BlockKind.SCHEDULED;
+            }
+            case ConsensusEvent.ExtraOpened() -> isOpened = true;
             case ConsensusEvent.ProposalReceived(Verified<Proposal> proposal) -> onProposal(proposal);
             case ConsensusEvent.VoteReceived(Verified<Vote> vote) -> onVote(vote);
             case ConsensusEvent.CertificateReceived(Verified<CommitCertificate> certificate) ->
@@ -214,9 +234,9 @@ public final class HeightConsensus {
         }
     }
 
-    /** Starts the height when its slot opens, or on messages from so many voters that one of them is honest. */
+    /** Starts the height when this node opens it, or on messages from so many voters that one of them is honest. */
     private boolean open() {
-        boolean due = slotOpen || heard.size() >= context.members().honestWitness();
+        boolean due = isOpened || heard.size() >= context.members().honestWitness();
         if (rounds.step() != ConsensusStep.IDLE || !due) {
             return false;
         }

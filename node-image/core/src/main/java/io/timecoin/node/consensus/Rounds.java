@@ -8,6 +8,7 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.consensus.ConsensusRecord.Lock;
 import io.timecoin.node.consensus.ConsensusRecord.ValidBlock;
 import io.timecoin.node.crypto.Hash;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -35,6 +37,7 @@ final class Rounds {
     private final KnownBlocks blocks;
     private final Timeouts timeouts;
     private final Predicate<PublicKey> heard;
+    private final Supplier<BlockKind> dueKind;
     private final Step<ConsensusEffect> out;
     private final LaggingVoters lagging;
     private final PrevoteGossip gossip;
@@ -54,6 +57,7 @@ final class Rounds {
             KnownBlocks blocks,
             Timeouts timeouts,
             Predicate<PublicKey> heard,
+            Supplier<BlockKind> dueKind,
             Step<ConsensusEffect> out) {
         this.context = context;
         this.own = own;
@@ -62,6 +66,7 @@ final class Rounds {
         this.blocks = blocks;
         this.timeouts = timeouts;
         this.heard = heard;
+        this.dueKind = dueKind;
         this.out = out;
         this.lagging = new LaggingVoters(context.members());
         this.gossip = new PrevoteGossip(context, votes);
@@ -293,6 +298,9 @@ final class Rounds {
             vote(VoteStep.PREVOTE, VoteTarget.NIL);
             return true;
         }
+        if (!isOnTime(proposal.get())) {
+            return false;
+        }
         blocks.check(block).ifPresent(out::add);
         Optional<Validity> validity = blocks.validity(block);
         validity.ifPresent(known -> vote(VoteStep.PREVOTE, choice(proposal.get(), known)));
@@ -307,6 +315,18 @@ final class Rounds {
         return locked.map(lock ->
                         lock.block().equals(block) || (validRound.isPresent() && lock.round() <= validRound.getAsInt()))
                 .orElse(true);
+    }
+
+    /**
+     * Whether the block is of the kind that is due by this node's clock, or by that of an honest voter that has
+     * prevoted for it. Otherwise the node waits for either, and its timeout prevotes nil: clocks differ a little around
+     * each slot.
+     */
+    private boolean isOnTime(Proposal proposal) {
+        VoteTarget block = VoteTarget.prevote(proposal.block().hash());
+        return BlockKind.of(proposal.block()) == dueKind.get()
+                || proposal.validRound().isPresent()
+                || votes.of(round).count(VoteStep.PREVOTE, block) >= context.members().honestWitness();
     }
 
     private static VoteTarget choice(Proposal proposal, Validity validity) {

@@ -24,6 +24,12 @@ public record Timeouts(Duration propose, Duration prevote, Duration precommit, D
     /** A leader has at least the block interval divided by this for its proposal in round 0. */
     private static final int PROPOSE_DIVISOR = 20;
 
+    /**
+     * What a leader has if blocks can come every five seconds. It is enough for a full block, and a silent leader's
+     * successor still decides before the next block would be due.
+     */
+    private static final Duration EXTRA_BLOCK_PROPOSE = Duration.ofSeconds(2);
+
     /** Returns the duration of a timeout in a round. */
     public Duration of(ConsensusTimeout.Kind kind, int round) {
         return switch (kind) {
@@ -45,12 +51,21 @@ public record Timeouts(Duration propose, Duration prevote, Duration precommit, D
                 : ceiling.plus(ceiling.dividedBy(LINEAR_DIVISOR).multipliedBy(left));
     }
 
+    /** Adapts these timeouts to a chain with extra blocks, whatever its block interval. */
+    public Timeouts withExtraBlocks() {
+        return proposingAtLeast(EXTRA_BLOCK_PROPOSE);
+    }
+
     /**
      * Adapts these timeouts to a block interval. The leader gets a twentieth of the interval for its proposal, up to
      * the ceiling: a full block takes seconds to build, store and send, and a long interval leaves time for that.
      */
     public Timeouts atInterval(Duration interval) {
-        Duration share = interval.dividedBy(PROPOSE_DIVISOR);
+        return proposingAtLeast(interval.dividedBy(PROPOSE_DIVISOR));
+    }
+
+    private Timeouts proposingAtLeast(Duration share) {
+
         return share.compareTo(propose) > 0 ? new Timeouts(share, prevote, precommit, ceiling, resend) : this;
     }
 }

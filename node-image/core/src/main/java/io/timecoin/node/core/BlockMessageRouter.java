@@ -4,6 +4,7 @@ import io.timecoin.node.core.consensus.CompactProposalBuffer;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.consensus.ConsensusPeers;
 import io.timecoin.node.core.consensus.ConsensusRouter;
+import io.timecoin.node.core.consensus.ExtraBlockDriver;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
@@ -32,6 +33,7 @@ record BlockMessageRouter(
         PeerTable peers,
         ConsensusPeers consensusPeers,
         ConsensusRouter consensus,
+        ExtraBlockDriver extraBlocks,
         CompactProposalBuffer proposals,
         ConsensusDriver driver,
         SyncDriver sync,
@@ -115,7 +117,9 @@ record BlockMessageRouter(
                 reported.add(from, status);
                 conflicting.check(from);
                 sync.lowestReported(from, status.lowestHeight().orElse(1L));
-                proved(from, status.height(), status.certificate());
+                if (!driver.isProcessing(status.height(), status.headHash())) {
+                    proved(from, status.height(), status.certificate());
+                }
             }
             case GetCertifiedBlocks(long start, long end) ->
                     answer(
@@ -130,6 +134,11 @@ record BlockMessageRouter(
             }
             case ExtensionMessage.CompactProposal proposal ->
                     receivedFromVoter(from, proposal, () -> proposals.add(from, proposal));
+            case ExtensionMessage.ExtraBlockRequest request -> {
+                if (!conflicting.contains(from)) {
+                    receivedFromVoter(from, request, () -> extraBlocks.received(from, request));
+                }
+            }
             case ExtensionMessage.GetBlockProposal(long height, var block) ->
                     answer(from, driver.block(height, block).map(BlockResponse::new));
         }

@@ -61,6 +61,7 @@ public final class GenesisDiscovery implements StateMachine {
                     NodeEvent.RolloutKnown _,
                     NodeEvent.SlotRequested _,
                     NodeEvent.Endorsed _,
+                    NodeEvent.NamedLost _,
                     NodeEvent.PaymentsNamed _,
                     NodeEvent.HistoryKnown _,
                     NodeEvent.DiskKnown _,

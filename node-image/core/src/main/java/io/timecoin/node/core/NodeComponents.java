@@ -6,6 +6,7 @@ import io.timecoin.node.core.consensus.CompactProposalBuffer;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.consensus.ConsensusPeers;
 import io.timecoin.node.core.consensus.ConsensusRouter;
+import io.timecoin.node.core.consensus.ExtraBlockDriver;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.finality.FinalityPeers;
@@ -56,6 +57,7 @@ final class NodeComponents {
     final RulesDriver rules;
     final ConsensusDriver driver;
     final ConsensusRouter consensus;
+    final ExtraBlockDriver extraBlocks;
     final HeartbeatDriver heartbeats;
     final SyncDriver sync;
     final PeerHeights peerHeights;
@@ -132,6 +134,18 @@ final class NodeComponents {
         rules = new RulesDriver(settings, chain, peers, seats, finality, notices, step);
         driver = new ConsensusDriver(settings, chain, finality, rules, found, consensusPeers, activity, budget, step);
         consensus = new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, buffers, step);
+        extraBlocks =
+                new ExtraBlockDriver(
+                        settings.local().signer(),
+                        signatures,
+                        chain,
+                        driver,
+                        consensus,
+                        rules,
+                        finality,
+                        peers,
+                        relay,
+                        step);
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
 
@@ -171,6 +185,7 @@ final class NodeComponents {
                         peers,
                         consensusPeers,
                         consensus,
+                        extraBlocks,
                         proposals,
                         driver,
                         sync,

@@ -1,6 +1,5 @@
 package io.timecoin.node.core;
 
-import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.consensus.DoubleSignProtection;
 import io.timecoin.node.core.finality.FinalityDriver;
@@ -270,6 +269,10 @@ final class ReadinessCheck {
     }
 
     private String describe(VoterAbstention abstention, Instant now) {
+        if (abstention.awaitedSlot().isPresent() && chain.hasExtraBlocks()) {
+            return "cannot tell how far its store had got before the repair, and counts again soon after the block of "
+                    + abstention.awaitedSlot().get();
+        }
         if (!abstention.needsClosingBlock()) {
             return "lacks the record of what its key has approved, and counts again at height " + abstention.countsAt();
         }
@@ -294,12 +297,12 @@ final class ReadinessCheck {
 
     /** Payments still become final, so the node stays ready. */
     private String clockWarning(Instant now) {
-        Instant head = Instant.ofEpochSecond(chain.head().timestamp());
+        Instant head = chain.head().time();
         Instant latest = now.plus(NodeStatus.Chain.CLOCK_TOLERANCE);
         if (chain.height() == 0 || !head.isAfter(latest)) {
             return "";
         }
-        return EarlySlots.allows(finality.blockInterval(), head, latest)
+        return !head.isAfter(chain.schedule().latestPossibleSlot(latest))
                 ? "; its newest block came early, and the next is due at " + chain.nextSlot()
                 : ", but the chain is ahead of its clock until " + head;
     }

@@ -1,7 +1,6 @@
 package io.timecoin.node.core;
 
-import io.timecoin.node.chain.EarlySlots;
-import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
@@ -42,7 +41,7 @@ final class ShutdownDriver {
     private static final Duration STALL_THRESHOLD = Duration.ofMinutes(1);
 
     private final PublicKey own;
-    private final Genesis genesis;
+
     private final LocalChain chain;
     private final PeerTable peers;
     private final ReadinessCheck readiness;
@@ -68,7 +67,7 @@ final class ShutdownDriver {
             VoterActivity activity,
             Step<NodeEffect> step) {
         this.own = settings.local().signer().publicKey();
-        this.genesis = settings.genesis();
+
         this.chain = chain;
         this.peers = peers;
         this.readiness = readiness;
@@ -153,7 +152,7 @@ final class ShutdownDriver {
         ConnectedVoters voters =
                 connected.filter(known -> known.members().equals(chain.members())).orElseGet(this::connectedVoters);
         connected = Optional.of(voters);
-        Duration untilNextBlock = Duration.between(step.now(), genesis.slotTime(chain.height() + 1));
+        Duration untilNextBlock = Duration.between(step.now(), chain.nextSlot());
         boolean takesPart = updateParticipation() && readiness.hasHeardQuorum() && canVoteIn(untilNextBlock);
         return new PeerView(chain.members(), takesPart, isNeeded(), voters.asked(), untilNextBlock);
     }
@@ -170,13 +169,13 @@ final class ShutdownDriver {
                 && !isStalled();
     }
 
-    /** The next block is due an interval after the head came, or after its slot if it came early. */
+    /** The next block is due an interval after the head came at the latest, or after its slot if it lies ahead. */
     private boolean isStalled() {
-        Duration interval = Duration.ofSeconds(genesis.blockIntervalSeconds());
+        Duration interval = chain.schedule().interval();
         Duration patience = interval.plus(STALL_THRESHOLD);
         return hasElapsed(grewAt, patience)
-                && (hasElapsed(genesis.slotTime(chain.height()), patience)
-                        || hasElapsed(grewAt, patience.plus(EarlySlots.lead(interval))));
+                && (hasElapsed(chain.nextSlot(), STALL_THRESHOLD)
+                        || hasElapsed(grewAt, patience.plus(Schedule.maxLead(interval))));
     }
 
     private boolean hasElapsed(Instant since, Duration time) {

@@ -94,7 +94,7 @@ final class StatusView {
                 seats,
                 joinString(),
                 Optional.empty(),
-                new NodeStatus.EarlyBlocks(true, driver.isBacklogged()));
+                NodeStatus.EarlyBlocks.UNTOLD);
     }
 
     /** Returns the join string. Its checkpoint is stable for many blocks, so it does not change while being shared. */
@@ -130,7 +130,7 @@ final class StatusView {
                 chain.chainId().toHex(),
                 chain.height(),
                 chain.head().hash().toHex(),
-                Optional.of(Instant.ofEpochSecond(chain.head().timestamp())),
+                Optional.of(chain.schedule().slotOf(chain.head().time())),
                 driver.missedSlots().count(),
                 chain.recentCertificates().stream().map(StatusView::recent).toList());
     }

@@ -74,6 +74,20 @@ public final class MempoolView implements KnownPayments {
         return new BlockContent(transactions, fees);
     }
 
+    /** Returns how long it is from this time until {@link #selectForBlock} has a payment; empty if none is final. */
+    public Optional<Duration> untilIncludable(Instant time) {
+        for (PendingTransaction next : mempool.certified()) {
+            if (next.isUnconfirmed()) {
+                // A clock that was set back ends the wait, as in selectForBlock.
+                return next.state()
+                        .proof()
+                        .map(proof -> Duration.between(time, proof.since().plus(INCLUDE_AFTER)))
+                        .map(left -> left.compareTo(INCLUDE_AFTER.multipliedBy(2)) > 0 ? Duration.ZERO : left);
+            }
+        }
+        return Optional.empty();
+    }
+
     private static boolean isKnownToOthers(PendingTransaction certified, Instant time) {
         return certified
                 .state()
@@ -141,11 +155,6 @@ public final class MempoolView implements KnownPayments {
                                         hasProof(pending.txid())
                                                 || Cooldown.isRunning(pending.arrivedAt(), RECENT, now))
                                 .isPresent());
-    }
-
-    /** Whether the certified transactions need more than one block. */
-    public boolean exceedsOneBlock() {
-        return mempool.backlogBytes(chain.blockBytes()) > chain.blockBytes();
     }
 
     /** Returns all mempool transactions in arrival order. */

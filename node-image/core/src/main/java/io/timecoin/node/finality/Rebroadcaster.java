@@ -76,8 +76,8 @@ final class Rebroadcaster {
     private static final int MAX_OVERDUE_PER_ROUND = 64;
 
     /**
-     * The slot of the latest block, or its commit if it came early. The slot of a chain that catches up is in the past,
-     * and makes nothing overdue.
+     * The slot of the latest block, or its commit if it is an extra block or came early. The slot of a chain that
+     * catches up is in the past, and makes nothing overdue.
      */
     private Instant slot = Instant.EPOCH;
 
@@ -159,7 +159,8 @@ final class Rebroadcaster {
      * the mempool.
      */
     void committed(Block block) {
-        slot = Collections.min(List.of(Instant.ofEpochSecond(block.header().timestamp()), step.now()));
+        Instant timestamp = Instant.ofEpochSecond(block.header().timestamp());
+        slot = block.isExtra() ? step.now() : Collections.min(List.of(timestamp, step.now()));
         long bytes = 0;
         Instant newest = Instant.EPOCH;
         for (Optional<PendingTransaction> payment : mempool.paymentsOf(block)) {

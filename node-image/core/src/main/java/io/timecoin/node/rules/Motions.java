@@ -51,9 +51,11 @@ public record Motions(
      * @param agreed the highest rule set number that it signals
      * @param counts whether it is at the head, and can sign blocks and judge a closing block
      * @param silent how long no vote from it was received, according to {@link DowntimeTracker}
-     * @param unsigned the slot time spanned by the newest blocks without its signature; it grows quickly after a halt
+     * @param unsigned the time spanned by the newest blocks without its signature; it grows quickly after a halt
+     * @param isGivenUp whether this voter's owner has named it as lost, and nothing was heard of it for a minute
      */
-    public record Voter(Member member, int agreed, boolean counts, Duration silent, Duration unsigned) {}
+    public record Voter(
+            Member member, int agreed, boolean counts, Duration silent, Duration unsigned, boolean isGivenUp) {}
 
     /**
      * This node's view of a standby.
@@ -78,7 +80,8 @@ public record Motions(
     public Optional<BlockTerms> activation() {
         return inForce.next()
                 .filter(_ -> mayActivateNext())
-                .map(next -> next.hasClaims() ? BlockTerms.settling(next) : new BlockTerms(next));
+                .map(next ->
+                        next.hasClaims() && !inForce.hasClaims() ? BlockTerms.settling(next) : new BlockTerms(next));
     }
 
     /** Whether this voter votes for a valid block with these terms. */
@@ -163,7 +166,7 @@ public record Motions(
     /** Silent voters weaken the quorum, so they are tried first, and a seat before a departure shrinks the set. */
     private Stream<Motion> seatMotions() {
         return Stream.of(
-                        voterMotions(Kind.UNSEAT, this::isAway),
+                        voterMotions(Kind.UNSEAT, voter -> isAway(voter) || voter.isGivenUp()),
                         standbyMotions(Kind.SEAT, standby -> obstacle(standby).isEmpty()),
                         voterMotions(Kind.DEPART, voter -> membership.departing().contains(voter.member().publicKey())),
                         standbyMotions(Kind.ABSENT, standby -> isAbsent(standby.absent())))

@@ -2,13 +2,14 @@ package io.timecoin.node.rules;
 
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.masternode.Motion;
+import io.timecoin.node.step.Backoff;
 import io.timecoin.node.step.BoundedMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Delays a change that this leader proposed without success, since each attempt costs a round. Other changes are not
@@ -16,25 +17,26 @@ import java.util.Map;
  * The changes that are due take turns, so that no number of them keeps another one waiting.
  */
 public final class ProposalBackoff {
-    /** The first pause, in block intervals. */
-    private static final int FIRST_BLOCKS = 4;
+    /** The first pause, in blocks. */
+    public static final int FIRST_BLOCKS = 4;
 
     /** Several motions for each of the most seats. A change whose turn is forgotten only gets an early one. */
     private static final int MAX_TURNS = 10 * Motion.MAX_SEATS;
 
-    private record Pause(Duration length, Instant until) {}
-
-    private final Duration first;
-    private final Duration longest;
-    private final Map<BlockTerms, Pause> pauses = new LinkedHashMap<>();
+    private final Supplier<Duration> pace;
+    private final Backoff<BlockTerms> pauses;
 
     /** When each change but an absence was last proposed. It outlasts the change, which may be wanted again. */
     private final Map<BlockTerms, Instant> turns = new BoundedMap<>(MAX_TURNS);
 
-    /** Creates a backoff whose pauses grow up to {@code longest}. */
-    public ProposalBackoff(Duration blockInterval, Duration longest) {
-        this.first = blockInterval.multipliedBy(FIRST_BLOCKS);
-        this.longest = longest;
+    /**
+     * Creates a backoff whose pauses grow up to {@code longest}.
+     *
+     * @param pace returns the shortest time between two blocks, which a protocol upgrade can change
+     */
+    public ProposalBackoff(Supplier<Duration> pace, Duration longest) {
+        this.pace = pace;
+        this.pauses = new Backoff<>(longest);
     }
 
     /**
@@ -58,8 +60,7 @@ public final class ProposalBackoff {
 
     /** Whether the change may be proposed now. */
     boolean allows(BlockTerms change, Instant now) {
-        Pause pause = pauses.get(change);
-        return pause == null || !now.isBefore(pause.until());
+        return pauses.allows(change, now);
     }
 
     /** Ends the change's turn and starts its pause. It counts as rejected until it is {@link #carried}. */
@@ -68,19 +69,11 @@ public final class ProposalBackoff {
             turns.remove(change);
             turns.put(change, now);
         }
-        pause(change, now);
-    }
-
-    private void pause(BlockTerms change, Instant now) {
-        Pause last = pauses.get(change);
-        Duration doubled = last == null ? first : last.length().multipliedBy(2);
-        Duration length = doubled.compareTo(longest) < 0 ? doubled : longest;
-        pauses.values().removeIf(old -> old.until().plus(longest).isBefore(now));
-        pauses.put(change, new Pause(length, now.plus(length)));
+        pauses.start(change, pace.get().multipliedBy(FIRST_BLOCKS), now);
     }
 
     /** Clears the pause of a change that a block has committed. */
     public void carried(BlockTerms change) {
-        pauses.remove(change);
+        pauses.clear(change);
     }
 }

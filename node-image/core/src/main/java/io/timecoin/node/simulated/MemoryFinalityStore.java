@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.core.consensus.RepairMarks;
 import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.crypto.Hash;
@@ -46,6 +47,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     private long abstainsThrough;
     private long adoptedBeforeRepair;
     private long locksLostThrough;
+    private long lostHeadSlot;
     private Optional<ClosingPause> pause = Optional.empty();
     private Optional<RepairedStore> repaired = Optional.empty();
     private final Map<Hash, FinalityCertificate> beforeRepair = new TreeMap<>();
@@ -74,6 +76,10 @@ public final class MemoryFinalityStore implements FinalityStore {
 
     public void locksLost(long through) {
         locksLostThrough = through;
+    }
+
+    public void lostHeadDated() {
+        lostHeadSlot = 0;
     }
 
     public void forgetPayments() {
@@ -129,6 +135,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         if (through == 0) {
             pause = Optional.empty();
             locksLostThrough = 0;
+            lostHeadSlot = 0;
             endRepair();
         }
     }
@@ -188,12 +195,13 @@ public final class MemoryFinalityStore implements FinalityStore {
      * Erases everything except the locks, their payments and the reported ones, sets the certificates aside, and stores
      * {@link RepairMarks#afterRepair}, which it returns.
      */
-    public RepairMarks keepOnlySigningState(ReplacedStore old, Hash chainId, long heightDue) {
+    public RepairMarks keepOnlySigningState(ReplacedStore old, Hash chainId, Abstention.Due due) {
         RepairMarks marks =
-                new RepairMarks(abstainsThrough, locksLostThrough, adopted, adoptedBeforeRepair, repaired)
-                        .afterRepair(old, chainId, heightDue);
+                new RepairMarks(abstainsThrough, locksLostThrough, lostHeadSlot, adopted, adoptedBeforeRepair, repaired)
+                        .afterRepair(old, chainId, due);
         abstainsThrough = marks.abstainsThrough();
         locksLostThrough = marks.locksLostThrough();
+        lostHeadSlot = marks.lostHeadSlot();
         adoptedBeforeRepair = marks.adoptedBeforeRepair();
         repaired = marks.repaired();
         adopted = 0;
@@ -245,6 +253,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         rivals.putAll(other.rivals);
         pause = other.pause;
         locksLostThrough = other.locksLostThrough;
+        lostHeadSlot = other.lostHeadSlot;
         beforeRepair.clear();
         beforeRepair.putAll(other.beforeRepair);
     }
@@ -287,6 +296,11 @@ public final class MemoryFinalityStore implements FinalityStore {
     @Override
     public long locksLostThrough() {
         return locksLostThrough;
+    }
+
+    @Override
+    public long lostHeadSlot() {
+        return lostHeadSlot;
     }
 
     @Override

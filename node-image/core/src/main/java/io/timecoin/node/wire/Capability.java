@@ -44,5 +44,8 @@ public final class Capability {
     /** Reads the claims of rule set 4 in {@link FinalityMessage.TransactionApprovals}. */
     public static final String CLAIMS = "claims/1";
 
+    /** Reads {@link ExtensionMessage.ExtraBlockRequest}. */
+    public static final String EXTRA_BLOCKS = "extra-blocks/1";
+
     private Capability() {}
 }

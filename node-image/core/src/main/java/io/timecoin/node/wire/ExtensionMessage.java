@@ -1,8 +1,16 @@
 package io.timecoin.node.wire;
 
+import io.timecoin.node.certificate.commit.HeightContext;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import java.util.List;
@@ -61,6 +69,35 @@ public sealed interface ExtensionMessage extends Message {
 
     /** A block and the precommits that decided it. */
     record CertifiedBlockData(Block block, BlockCommit certificate) {}
+
+    /**
+     * A voter asks the others to decide a height before its slot. Sent only to peers that announced {@link
+     * Capability#EXTRA_BLOCKS}.
+     */
+    record ExtraBlockRequest(PublicKey voter, long height, Signature signature) implements ExtensionMessage {
+        private static final Bytes DOMAIN = Bytes.utf8("TIME block request/1\n");
+
+        /** Creates and signs the request for a height. */
+        public static ExtraBlockRequest sign(HeightContext context, Signer voter) {
+            return new ExtraBlockRequest(voter.publicKey(), context.height(), voter.sign(signedBytes(context)));
+        }
+
+        /** Whether a voter of this height has signed it, for this parent block and branch. */
+        public boolean isValid(HeightContext context, SignatureVerifier signatures) {
+            return height == context.height()
+                    && context.members().contains(voter)
+                    && signatures.verify(voter, signedBytes(context), signature);
+        }
+
+        private static Bytes signedBytes(HeightContext context) {
+            return Sha256.hash(
+                            DOMAIN,
+                            context.chainId().bytes(),
+                            LittleEndian.u64(context.height()),
+                            context.previousHash().bytes())
+                    .bytes();
+        }
+    }
 
     /** Requests a proposal that others are voting for and that the sender lacks. */
     record GetBlockProposal(long height, Hash blockHash) implements ExtensionMessage {}

@@ -32,6 +32,7 @@ public sealed interface Message
         return this instanceof ConsensusMessage.BlockVote
                 || this instanceof ConsensusMessage.BlockProposal
                 || this instanceof ConsensusMessage.BlockCommit
-                || this instanceof ExtensionMessage.CompactProposal;
+                || this instanceof ExtensionMessage.CompactProposal
+                || this instanceof ExtensionMessage.ExtraBlockRequest;
     }
 }

@@ -16,6 +16,7 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.MasternodeReward;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
@@ -45,7 +46,12 @@ class ConsensusVerifierTest {
     void aVoteOfAnotherHeightOrNetworkOrOutsiderIsRefused() {
         HeightContext above = network.context(2, block.hash());
         HeightContext elsewhere =
-                new HeightContext(Sha256.hash(Bytes.utf8("another chain")), 1, context.previousHash(), network.members);
+                new HeightContext(
+                        Sha256.hash(Bytes.utf8("another chain")),
+                        1,
+                        context.previousHash(),
+                        network.members,
+                        RuleSet.NEWEST);
         Signer outsider = network.signatures.signer("outsider");
 
         assertThat(refusal(verifier.verify(TestNetwork.prevote(above, 0, Optional.empty(), member))))

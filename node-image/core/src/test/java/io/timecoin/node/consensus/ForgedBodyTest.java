@@ -3,6 +3,7 @@ package io.timecoin.node.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.UnconnectedNode;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class ForgedBodyTest extends OneHeight {
     private final UnconnectedNode builder = new UnconnectedNode();
     private final Block genuine =
-            builder.chain.buildNext(new BlockTerms(RuleSet.NEWEST), new BlockContent(List.of(), 0));
+            builder.chain.buildNext(
+                    BlockKind.SCHEDULED, new BlockTerms(RuleSet.NEWEST), new BlockContent(List.of(), 0));
     private final Block forged = withPayment(0);
 
     @Test

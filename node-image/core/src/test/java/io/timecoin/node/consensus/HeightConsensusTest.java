@@ -8,6 +8,7 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.Signer;
 import java.util.ArrayList;
@@ -163,7 +164,8 @@ class HeightConsensusTest extends OneHeight {
         ConsensusRecord record = persisted(propose(before, 1, other));
 
         HeightConsensus after =
-                new HeightConsensus(context, Optional.of(fourth), Timeouts.DEFAULT, Optional.of(record));
+                new HeightConsensus(
+                        context, Optional.of(fourth), Timeouts.DEFAULT, Optional.of(record), BlockKind.SCHEDULED);
         List<ConsensusEffect> effects = open(after);
 
         assertThat(votes(effects)).containsAll(record.votes());
@@ -177,14 +179,20 @@ class HeightConsensusTest extends OneHeight {
         ConsensusRecord record = persisted(propose(opened(fourth), 0, block));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> new HeightConsensus(context, Optional.of(third), Timeouts.DEFAULT, Optional.of(record)))
+                .isThrownBy(() ->
+                        new HeightConsensus(
+                                context,
+                                Optional.of(third),
+                                Timeouts.DEFAULT,
+                                Optional.of(record),
+                                BlockKind.SCHEDULED))
                 .withMessageContaining(fourth.publicKey().toHex());
     }
 
     @Test
     void aNodeThatIsNoMemberFollowsAndSignsNothing() {
-        HeightConsensus node = new HeightConsensus(context, Optional.empty(), Timeouts.DEFAULT, Optional.empty());
+        HeightConsensus node =
+                new HeightConsensus(context, Optional.empty(), Timeouts.DEFAULT, Optional.empty(), BlockKind.SCHEDULED);
         List<ConsensusEffect> effects = new ArrayList<>(open(node));
         effects.addAll(propose(node, 0, block));
         for (Signer signer : List.of(leader, second, third)) {
@@ -355,6 +363,7 @@ class HeightConsensusTest extends OneHeight {
     }
 
     private HeightConsensus restarted(Signer signer, ConsensusRecord record) {
-        return new HeightConsensus(context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record));
+        return new HeightConsensus(
+                context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record), BlockKind.SCHEDULED);
     }
 }

@@ -8,6 +8,8 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.MasternodeReward;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -61,7 +63,7 @@ final class TestNetwork {
     }
 
     HeightContext context(long height, Hash previous) {
-        return new HeightContext(CHAIN, height, previous, members);
+        return new HeightContext(CHAIN, height, previous, members, RuleSet.NEWEST);
     }
 
     HeightContext first() {
@@ -90,7 +92,7 @@ final class TestNetwork {
                         context.height(),
                         0),
                 List.of(),
-                List.of());
+                List.of(new MasternodeReward("address", 1)));
     }
 
     static Validity validity(Block block) {

@@ -3,6 +3,7 @@ package io.timecoin.node.core;
 import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Genesis;
@@ -131,7 +132,7 @@ public final class UnconnectedNode {
                         Optional.empty(),
                         RewindWitnesses.NONE);
         PublicKey own = key(3).publicKey();
-        step.begin(genesis.slotTime(1));
+        step.begin(genesis.schedule().slot(1));
 
         chain = new LocalChain(settings, keys, found, step);
         VoterActivity activity = new VoterActivity();
@@ -249,5 +250,10 @@ public final class UnconnectedNode {
     /** Returns another spend of the payment's coin. */
     public Transaction conflictingWith(Transaction payment) {
         return SpendProof.sign(chain.chainId(), new Transaction(1, payment.inputs(), payment.outputs(), 0, 1), owner);
+    }
+
+    /** Whether the node prevotes for a valid block of round 0. */
+    public boolean judge(Block block) {
+        return rules.judge(block, chain.next().leader(0));
     }
 }

@@ -19,6 +19,7 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -217,7 +218,7 @@ final class OneApprover {
                         firstSet,
                         0,
                         ReplacedStore.Loss.NOTHING);
-        disk.keepOnlySigningState(old, FinalityWorld.CHAIN, height);
+        disk.keepOnlySigningState(old, FinalityWorld.CHAIN, new Abstention.Due(0, height));
     }
 
     static Block block(Instant slot, List<Transaction> payments) {

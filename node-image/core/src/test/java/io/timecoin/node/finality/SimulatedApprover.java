@@ -10,6 +10,7 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -123,7 +124,8 @@ final class SimulatedApprover implements FinalityChain {
                         0,
                         0,
                         ReplacedStore.Loss.NOTHING);
-        long through = disk.keepOnlySigningState(old, FinalityWorld.CHAIN, height).abstainsThrough();
+        long through =
+                disk.keepOnlySigningState(old, FinalityWorld.CHAIN, new Abstention.Due(0, height)).abstainsThrough();
         unspent.clear();
         unspent.putAll(world.genesis());
         height = 0;

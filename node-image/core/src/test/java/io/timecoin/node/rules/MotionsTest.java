@@ -248,7 +248,7 @@ class MotionsTest {
 
     private void add(int count, int agreed, boolean live, Duration silent, Duration unsigned) {
         for (int i = 0; i < count; i++) {
-            voters.add(new Motions.Voter(member("voter-" + voters.size()), agreed, live, silent, unsigned));
+            voters.add(new Motions.Voter(member("voter-" + voters.size()), agreed, live, silent, unsigned, false));
         }
     }
 

@@ -20,7 +20,7 @@ class ProposalBackoffTest {
     private static final BlockTerms SETTLE = BlockTerms.settling(RuleSet.FOURTH);
     private static final Instant LATER = Instant.EPOCH.plus(Duration.ofDays(1));
 
-    private final ProposalBackoff backoff = new ProposalBackoff(Duration.ofMinutes(1), Duration.ofHours(1));
+    private final ProposalBackoff backoff = new ProposalBackoff(() -> Duration.ofMinutes(1), Duration.ofHours(1));
 
     @Test
     void thePauseDoublesUpToAnHour() {

@@ -604,13 +604,16 @@ public abstract class StoreContract<S> {
             // The backup's block may be of a branch that the rewind has dropped.
             restore(store, source);
             assertThat(start(store).finality().repaired()).map(RepairedStore::adopted).contains(SET_OF_A_REWIND);
-            long due = Abstention.heightDue(GENESIS, Instant.now());
+            Abstention.Due due = Abstention.due(GENESIS.schedule(), Instant.now());
 
             repair.accept(store);
 
             FinalityStore finality = start(store).finality();
-            assertThat(finality.abstainsThrough()).isGreaterThanOrEqualTo(Abstention.afterLoss(0, due));
+            assertThat(finality.abstainsThrough()).isGreaterThanOrEqualTo(Abstention.afterLoss(0, due.height()));
+            assertThat(finality.lostHeadSlot()).isGreaterThanOrEqualTo(due.slot());
             assertThat(finality.repaired()).map(RepairedStore::adopted).contains(0L);
+            write(store, List.of(new Write.LostHeadDated()));
+            assertThat(start(store).finality().lostHeadSlot()).isZero();
         }
     }
 
@@ -618,7 +621,7 @@ public abstract class StoreContract<S> {
     @CsvSource({"0, 0, 0", "9, 4, 2", "0, 9223372036854775807, 1800000000000"})
     void everyRepairStoresTheMarksThatTheCoreDecides(long abstains, long lost, long adopted) {
         // Above the height that is due, so that no decision depends on the clock.
-        long signed = Abstention.heightDue(GENESIS, Instant.now().plus(Duration.ofDays(1)));
+        long signed = Abstention.due(GENESIS.schedule(), Instant.now().plus(Duration.ofDays(1))).height();
         S source = started();
         commitEmpty(source, 1);
         write(source, List.of(new Write.Adopted(1)));
@@ -646,7 +649,7 @@ public abstract class StoreContract<S> {
                         before.membership().branch().firstSet(),
                         before.record().orElseThrow().height(),
                         ReplacedStore.Loss.NOTHING);
-        RepairMarks decided = marks(before.finality()).afterRepair(old, GENESIS.hash(), 0);
+        RepairMarks decided = marks(before.finality()).afterRepair(old, GENESIS.hash(), new Abstention.Due(0, 0));
 
         repair.run();
 
@@ -656,6 +659,7 @@ public abstract class StoreContract<S> {
                         new RepairMarks(
                                 decided.abstainsThrough(),
                                 decided.locksLostThrough(),
+                                stored.lostHeadSlot(),
                                 decided.adoptedWithBackup(adoptedInBackup),
                                 decided.adoptedBeforeRepair(),
                                 decided.repaired()));
@@ -665,6 +669,7 @@ public abstract class StoreContract<S> {
         return new RepairMarks(
                 store.abstainsThrough(),
                 store.locksLostThrough(),
+                store.lostHeadSlot(),
                 store.adopted(),
                 store.adoptedBeforeRepair(),
                 store.repaired());

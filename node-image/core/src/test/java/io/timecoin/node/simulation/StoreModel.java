@@ -106,6 +106,8 @@ final class StoreModel {
             case Write.SaveRival(var txid, var rival) -> rivals.put(txid, rival);
             case Write.Pause(var next) -> pause = Optional.of(next);
             case Write.LocksLost(long through) -> locksLostThrough = through;
+            // Only a repair stores such a slot.
+            case Write.LostHeadDated() -> {}
             case Write.Contest(var outpoint, long at) -> locks.put(outpoint, OutputLock.contested(outpoint, at));
             case Write.SaveCertificate(var certificate) -> {
                 certificates.put(certificate.txid(), certificate);

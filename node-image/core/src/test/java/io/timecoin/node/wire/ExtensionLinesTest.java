@@ -216,6 +216,7 @@ class ExtensionLinesTest {
                         Optional.of(new ProposalExtension(OptionalInt.empty(), List.of()))),
                 new GetChainStatus(),
                 new ExtensionMessage.CompareHead(HASH),
+                new ExtensionMessage.ExtraBlockRequest(KEY, 7, new Signature(SIGNATURE)),
                 new ChainStatus(7, HASH, Optional.of(COMMIT), Optional.of(5L)),
                 new ChainStatus(0, HASH, Optional.empty(), Optional.empty()),
                 new ChainStatus(

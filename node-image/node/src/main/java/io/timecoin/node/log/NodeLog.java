@@ -89,11 +89,8 @@ public final class NodeLog {
                     LogLine.at(Level.INFO, CHAIN)
                             .with("height", settled.height())
                             .log("a block has settled: all locks have ended");
-            case NodeReport.SlotOpenedEarly early ->
-                    LogLine.at(Level.INFO, CONSENSUS)
-                            .with("height", early.height())
-                            .with("slot", early.slot().toString())
-                            .log("slot opened early on request");
+            case NodeReport.BlockRequested requested ->
+                    LogLine.at(Level.INFO, CONSENSUS).with("height", requested.height()).log("extra block requested");
             case RoundStarted round ->
                     LogLine.at(Level.INFO, CONSENSUS)
                             .with("height", round.height())

@@ -146,7 +146,7 @@ public final class NodeMetrics {
             case ShutdownDelayed _,
                     ShuttingDown _,
                     NodeReport.DiskSettled _,
-                    NodeReport.SlotOpenedEarly _,
+                    NodeReport.BlockRequested _,
                     NodeReport.RuleSetActivated _,
                     NodeReport.LockConflict _,
                     NodeReport.Recovered _,

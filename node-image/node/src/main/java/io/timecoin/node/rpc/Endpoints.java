@@ -142,7 +142,8 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
         }
         long height = named.getAsLong();
         return node.openSlot(height)
-                .map(reason -> Response.error(409, "block %d cannot come early: %s".formatted(height, reason)))
+                .map(reason ->
+                        Response.error(409, "block %d cannot come before its slot: %s".formatted(height, reason)))
                 .orElseGet(() -> Response.json(200, Json.object().put("height", height)));
     }
 

@@ -40,7 +40,7 @@ public record NotificationPublisher(NoticeFeed feed, NetworkType network, LongFu
             case NodeReport.Peers _,
                     NodeReport.Restored _,
                     NodeReport.RoundStarted _,
-                    NodeReport.SlotOpenedEarly _,
+                    NodeReport.BlockRequested _,
                     NodeReport.TimedOut _,
                     NodeReport.SyncStarted _,
                     NodeReport.SyncFinished _,

@@ -381,7 +381,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     public Optional<ChainState> head() {
-        return rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead);
+        return rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
+                .map(head -> new ChainState(head.height(), head.hash(), head.timestamp(), head.utxo(), carriedFees()));
+    }
+
+    private long carriedFees() {
+        return rows.get(Column.META, MetaKeys.CARRIED_FEES, () -> "the carried fees", StoreCodec::toHeight).orElse(0L);
     }
 
     /** Returns the membership after the head; empty while it is that of the genesis. */

@@ -71,6 +71,9 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     static final Bytes LOCKS_LOST = Bytes.utf8("locks-lost-through");
 
     /** Stored with the consensus record, for the same reasons. */
+    static final Bytes LOST_HEAD_SLOT = Bytes.utf8("lost-head-slot");
+
+    /** Stored with the consensus record, for the same reasons. */
     static final Bytes RECOVERY = Bytes.utf8("recovery");
 
     /** Stored with the consensus record, so that it stays out of backups. */
@@ -311,6 +314,16 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public long locksLostThrough() {
         return locksLostThrough(rows);
+    }
+
+    @Override
+    public long lostHeadSlot() {
+        return lostHeadSlot(rows);
+    }
+
+    static long lostHeadSlot(RowReader rows) {
+        return rows.get(Column.CONSENSUS, LOST_HEAD_SLOT, () -> "the slot of the lost head", StoreCodec::toHeight)
+                .orElse(0L);
     }
 
     static long locksLostThrough(RowReader rows) {

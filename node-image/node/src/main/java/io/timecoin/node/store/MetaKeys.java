@@ -7,6 +7,9 @@ import io.timecoin.node.store.db.Column;
 public final class MetaKeys {
     static final Bytes HEAD = Bytes.utf8("head");
 
+    /** Written with the head, and absent unless it carries fees. Release 1.7.0 can then still read the head. */
+    static final Bytes CARRIED_FEES = Bytes.utf8("carried-fees");
+
     /** The membership after the head; absent while it is the genesis membership. */
     public static final Bytes MEMBERSHIP = Bytes.utf8("membership");
 

@@ -116,7 +116,8 @@ final class Reindexer {
         membership = store.membership().orElseGet(() -> Membership.genesis(genesis.memberSet()));
         replay(from.nextHeight());
         database.rows().pages(Column.APPROVALS, from.nextPage(), PAGES).forEach(this::linkCertificates);
-        ChainState rebuilt = new ChainState(head.height(), head.hash(), head.timestamp(), accumulator);
+        ChainState rebuilt =
+                new ChainState(head.height(), head.hash(), head.timestamp(), accumulator, head.carriedFees());
         database.write(writes -> {
             CommitWriter.putHead(writes, rebuilt);
             RebuildCheckpoint.delete(writes);

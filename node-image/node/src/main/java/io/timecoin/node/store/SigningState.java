@@ -110,6 +110,7 @@ public final class SigningState {
         entries.forEach(entry -> entry.put(writes));
         putUnlessZero(writes, LedgerStore.ABSTAINS, marks.abstainsThrough());
         putUnlessZero(writes, LedgerStore.LOCKS_LOST, marks.locksLostThrough());
+        putUnlessZero(writes, LedgerStore.LOST_HEAD_SLOT, marks.lostHeadSlot());
         putUnlessZero(writes, LedgerStore.ADOPTED_BEFORE_REPAIR, marks.adoptedBeforeRepair());
         marks.repaired()
                 .ifPresent(reached -> {
@@ -134,7 +135,7 @@ public final class SigningState {
     }
 
     private static RepairMarks decide(RepairMarks found, ReplacedStore old, Genesis genesis) {
-        return found.afterRepair(old, genesis.hash(), Abstention.heightDue(genesis, Instant.now()));
+        return found.afterRepair(old, genesis.hash(), Abstention.due(genesis.schedule(), Instant.now()));
     }
 
     /** Reads each part by itself, so that damage to one does not cost the others. */
@@ -190,6 +191,7 @@ public final class SigningState {
             return new RepairMarks(
                     signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L),
                     signingPart(() -> LedgerStore.locksLostThrough(rows)).orElse(0L),
+                    signingPart(() -> LedgerStore.lostHeadSlot(rows)).orElse(0L),
                     unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L),
                     signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L),
                     unlessDamaged(new RepairTable(rows)::head).flatMap(found -> found));
@@ -214,6 +216,7 @@ public final class SigningState {
         private static boolean isRewritten(Bytes key) {
             return key.equals(LedgerStore.ABSTAINS)
                     || key.equals(LedgerStore.LOCKS_LOST)
+                    || key.equals(LedgerStore.LOST_HEAD_SLOT)
                     || key.equals(LedgerStore.ADOPTED_BEFORE_REPAIR)
                     || key.equals(RepairTable.HEAD)
                     || key.equals(LedgerStore.REWIND)
@@ -287,7 +290,7 @@ public final class SigningState {
                 return rows.decode(what, entry.value(), ClaimCertificate::fromBytes);
             } else if (entry.key().equals(LedgerStore.PAUSE)) {
                 return rows.decode(what, entry.value(), ClosingPause::fromBytes);
-            } else if (entry.key().equals(LedgerStore.LOCKS_LOST)) {
+            } else if (entry.key().equals(LedgerStore.LOCKS_LOST) || entry.key().equals(LedgerStore.LOST_HEAD_SLOT)) {
                 return rows.decode(what, entry.value(), StoreCodec::toHeight);
             } else if (entry.key().equals(LedgerStore.RECOVERY)) {
                 return rows.decode(what, entry.value(), RecoveryState::fromBytes);

@@ -52,7 +52,9 @@ class NodeLogTest {
 
     @Test
     void aLongDurationHasNoExponent() {
-        log.write(new NodeReport.BlockCommitted(5, Hash.ZERO, 0, 3, Duration.ofNanos(305_803_911_400_000L), false));
+        log.write(
+                new NodeReport.BlockCommitted(
+                        5, Hash.ZERO, 0, 3, Duration.ofNanos(305_803_911_400_000L), false, false));
 
         assertThat(chain.lines()).singleElement().asString().endsWith("afterSlotMillis=305803911.4");
     }
@@ -117,6 +119,6 @@ class NodeLogTest {
     }
 
     private static NodeReport committed(boolean missed) {
-        return new NodeReport.BlockCommitted(5, Hash.ZERO, 1, 3, Duration.ofMillis(12), missed);
+        return new NodeReport.BlockCommitted(5, Hash.ZERO, 1, 3, Duration.ofMillis(12), missed, false);
     }
 }

@@ -162,7 +162,7 @@ class NodeMetricsTest {
     }
 
     private static NodeReport committed(long height, boolean missed) {
-        return new NodeReport.BlockCommitted(height, Hash.ZERO, 0, 3, Duration.ofMillis(12), missed);
+        return new NodeReport.BlockCommitted(height, Hash.ZERO, 0, 3, Duration.ofMillis(12), missed, false);
     }
 
     private void assertMeter(String line) {

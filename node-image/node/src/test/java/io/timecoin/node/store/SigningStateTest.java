@@ -374,7 +374,7 @@ class SigningStateTest {
     }
 
     private long heightDue() {
-        return Duration.between(chain.genesis().slotTime(0), Instant.now()).toSeconds()
+        return Duration.between(chain.genesis().schedule().slot(0), Instant.now()).toSeconds()
                 / chain.genesis().blockIntervalSeconds();
     }
 

@@ -23,7 +23,7 @@ public final class BlockBuilder {
     }
 
     /**
-     * Builds the next block, which pays the masternodes and includes the given transactions.
+     * Builds the next scheduled block, which pays the masternodes and includes the given transactions.
      *
      * @param spends transactions that are valid in this order
      * @param fees their total fees, in units of 10^-8 TIME
@@ -35,12 +35,30 @@ public final class BlockBuilder {
             BlockTerms terms,
             List<Transaction> spends,
             long fees) {
+        return next(genesis, state, membership, BlockKind.SCHEDULED, terms, spends, fees);
+    }
+
+    /**
+     * Builds the next block of either kind.
+     *
+     * @throws java.util.NoSuchElementException if the next slot leaves no room for an extra block
+     */
+    public static Block next(
+            Genesis genesis,
+            ChainState state,
+            Membership membership,
+            BlockKind kind,
+            BlockTerms terms,
+            List<Transaction> spends,
+            long fees) {
         MemberSet members = membership.rewarded(genesis.admission());
         Optional<Hash> commitment = terms.rules().hasSeats() ? Optional.of(membership.hash()) : Optional.empty();
-        long height = state.height() + 1;
-        long timestamp = genesis.slotTime(height).getEpochSecond();
-        long reward = Math.addExact(Rewards.perBlock(members.size()), fees);
-        List<MasternodeReward> rewards = rewards(reward, members);
+        long height = Math.incrementExact(state.height());
+        long timestamp = genesis.schedule().timestampAfter(state.time(), kind).getEpochSecond();
+        long unpaid = Math.addExact(state.carriedFees(), fees);
+        boolean pays = kind == BlockKind.SCHEDULED;
+        long reward = pays ? Math.addExact(Rewards.perBlock(members.size()), unpaid) : unpaid;
+        List<MasternodeReward> rewards = pays ? rewards(reward, members) : List.of();
         List<Transaction> transactions = new ArrayList<>();
         transactions.add(
                 new Transaction(COINBASE_VERSION, List.of(), terms.coinbaseOutputs(rewards, commitment), 0, timestamp));

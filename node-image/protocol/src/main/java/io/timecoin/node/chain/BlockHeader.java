@@ -9,7 +9,8 @@ import io.timecoin.node.crypto.Sha256;
  * @param version unsigned 32 bits
  * @param height unsigned 64 bits; genesis is 0
  * @param timestamp seconds since 1970
- * @param blockReward units of 10^-8 TIME, fees included, unsigned 64 bits
+ * @param blockReward units of 10^-8 TIME, unsigned 64 bits: what a scheduled block pays, fees included, or the fees
+ *     that an extra block carries on
  */
 public record BlockHeader(
         int version, long height, Hash previousHash, Hash merkleRoot, long timestamp, long blockReward) {

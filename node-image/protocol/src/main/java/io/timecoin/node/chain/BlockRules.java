@@ -122,7 +122,9 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     private BlockVerdict content(
             ChainState state, Membership members, BlockTerms terms, Block block, BlockSpends spends) {
         // The payments affect the coinbase and the rewards only through their fees.
-        Block expected = BlockBuilder.next(genesis, state, members, terms, List.of(), spends.fees());
+        Block expected =
+                BlockBuilder.next(
+                        genesis, state, members, kindOf(state, block.header()), terms, List.of(), spends.fees());
         Optional<Invalid> fault = faultOfContent(expected, spends.merkleRoot(), block);
         if (fault.isPresent()) {
             return fault.get();
@@ -130,10 +132,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
         List<UtxoChange> rewards = TransactionEffects.of(block.transactions().getFirst(), List.of());
         List<UtxoChange> changes = new ArrayList<>(rewards);
         changes.addAll(spends.changes());
-        return new Valid(
-                new ChainState(
-                        block.height(), block.hash(), block.header().timestamp(), spends.accumulator().apply(rewards)),
-                changes);
+        return new Valid(ChainState.at(block, spends.accumulator().apply(rewards)), changes);
     }
 
     /**
@@ -170,9 +169,20 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                 new Part(Violation.WRONG_PREVIOUS_HASH, "previous hash", state.hash(), header.previousHash()),
                 new Part(
                         Violation.WRONG_TIMESTAMP,
-                        "timestamp, which is the slot's time,",
-                        genesis.slotTime(height).getEpochSecond(),
+                        "timestamp, which is the slot's time" + (allowsExtra(state) ? " or 5 s after the last," : ","),
+                        genesis.schedule().timestampAfter(state.time(), kindOf(state, header)).getEpochSecond(),
                         header.timestamp()));
+    }
+
+    /** Every timestamp but the one that an extra block may have is taken for that of a scheduled block. */
+    private BlockKind kindOf(ChainState state, BlockHeader header) {
+        return allowsExtra(state) && header.timestamp() == state.time().plus(Schedule.EXTRA_BLOCK_GAP).getEpochSecond()
+                ? BlockKind.EXTRA
+                : BlockKind.SCHEDULED;
+    }
+
+    private boolean allowsExtra(ChainState state) {
+        return rules.inForce().allowsExtraBlocks() && genesis.schedule().extraAfter(state.time()).isPresent();
     }
 
     private static Optional<Invalid> size(Block block) {

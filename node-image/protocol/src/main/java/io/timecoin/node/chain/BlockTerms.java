@@ -101,7 +101,7 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
                 switch (rules) {
                     case FIRST, SECOND -> SECOND_FORM;
                     case THIRD -> THIRD_FORM;
-                    case FOURTH -> FOURTH_FORM;
+                    case FOURTH, FIFTH -> FOURTH_FORM;
                 };
         return block.transactions().stream()
                 .findFirst()

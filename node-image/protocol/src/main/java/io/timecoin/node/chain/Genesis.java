@@ -6,7 +6,6 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,9 +122,9 @@ public record Genesis(
         return block().hash();
     }
 
-    /** Returns the start of a height's slot, which is also its block's timestamp. */
-    public Instant slotTime(long height) {
-        return Instant.ofEpochSecond(Math.addExact(genesisTime, Math.multiplyExact(height, blockIntervalSeconds)));
+    /** Returns the timestamps that the chain's blocks can have. */
+    public Schedule schedule() {
+        return Schedule.of(this);
     }
 
     private Hash settingsHash() {

@@ -15,9 +15,11 @@ public enum RuleSet {
     /** Motions grant and revoke voting seats. */
     THIRD(3),
     /** Voters claim a coin before they approve its spend, and a closing block ends all locks of their set. */
-    FOURTH(4);
+    FOURTH(4),
+    /** Extra blocks can lie between two slots, and the voters lead in turn. */
+    FIFTH(5);
 
-    public static final RuleSet NEWEST = FOURTH;
+    public static final RuleSet NEWEST = FIFTH;
 
     private static final List<RuleSet> ALL = List.of(values());
 
@@ -72,5 +74,15 @@ public enum RuleSet {
     /** Whether approvals need a quorum of claims, and only a closing block ends a voter set. */
     public boolean hasClaims() {
         return compareTo(FOURTH) >= 0;
+    }
+
+    /** Whether a block that follows one of this rule set may be an extra block. */
+    public boolean allowsExtraBlocks() {
+        return compareTo(FIFTH) >= 0;
+    }
+
+    /** Whether the height alone decides who leads, so that no leader can choose its successor. */
+    public boolean rotatesLeaders() {
+        return compareTo(FIFTH) >= 0;
     }
 }

@@ -16,9 +16,6 @@ public record Schedule(Instant start, Duration interval) {
     /** An extra block is dated this long after its parent, and a voter waits as long before it opens one. */
     public static final Duration EXTRA_BLOCK_GAP = Duration.ofSeconds(5);
 
-    /** The number of the first rule set that allows extra blocks. */
-    private static final int RULES_OF_EXTRA_BLOCKS = 5;
-
     /** Release 1.7.0 could decide this many blocks before their slots. It is also a wide margin for wrong clocks. */
     private static final int MAX_SLOTS_AHEAD = 2;
 
@@ -34,7 +31,7 @@ public record Schedule(Instant start, Duration interval) {
      * @param ruleSet the number of the rule set in force
      */
     public static boolean hasExtraBlocks(int ruleSet, Duration interval) {
-        return ruleSet >= RULES_OF_EXTRA_BLOCKS && interval.compareTo(EXTRA_BLOCK_GAP.multipliedBy(2)) > 0;
+        return ruleSet >= RuleSet.FIFTH.number() && interval.compareTo(EXTRA_BLOCK_GAP.multipliedBy(2)) > 0;
     }
 
     /** Returns how far ahead of the clock the head of a healthy chain with this interval can be. */
@@ -74,6 +71,25 @@ public record Schedule(Instant start, Duration interval) {
     /** Returns the timestamp of an extra block whose parent has this one, unless the next slot leaves no room. */
     public Optional<Instant> extraAfter(Instant parent) {
         return Optional.of(parent.plus(EXTRA_BLOCK_GAP)).filter(slotAfter(parent)::isAfter);
+    }
+
+    /** Returns the kind of the earliest block that voters make after one with this timestamp. */
+    public BlockKind soonestAfter(Instant parent, RuleSet inForce) {
+        return hasExtraBlocks(inForce.number(), interval) && extraAfter(parent).isPresent()
+                ? BlockKind.EXTRA
+                : BlockKind.SCHEDULED;
+    }
+
+    /**
+     * Returns the timestamp of a block whose parent has this one.
+     *
+     * @throws java.util.NoSuchElementException if the next slot leaves no room for an extra block
+     */
+    public Instant timestampAfter(Instant parent, BlockKind kind) {
+        return switch (kind) {
+            case SCHEDULED -> slotAfter(parent);
+            case EXTRA -> extraAfter(parent).orElseThrow();
+        };
     }
 
     /** Returns the latest slot whose block can have been decided at this time. No block can have followed it. */

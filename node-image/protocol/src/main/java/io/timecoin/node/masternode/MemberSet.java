@@ -75,9 +75,14 @@ public record MemberSet(List<Member> members) {
         return find(key).isPresent();
     }
 
+    /** The leader of a round from rule set 5 on: index (height + round) mod n. */
+    public Member leaderInTurn(long height, int round) {
+        return members.get(Math.floorMod(height + round, members.size()));
+    }
+
     /**
-     * The leader of a round: index (LE64(SHA-256(previousHash ‖ LE64(height − 1))[0..8]) mod n + round) mod n,
-     * unsigned.
+     * The leader of a round below rule set 5: index (LE64(SHA-256(previousHash ‖ LE64(height − 1))[0..8]) mod n +
+     * round) mod n, unsigned.
      */
     public Member leader(Hash previousHash, long height, int round) {
         Hash seed = Sha256.hash(previousHash.bytes(), LittleEndian.u64(height - 1));

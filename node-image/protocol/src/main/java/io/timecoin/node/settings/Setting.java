@@ -90,7 +90,7 @@ public enum Setting {
     CONSENSUS_PROPOSE(
             "consensus.propose",
             "600ms",
-            "Propose timeout, at least a twentieth of the block interval; it doubles with each round, as the next two do."),
+            "Propose timeout, at least 2 s with extra blocks, and otherwise a twentieth of the block interval; it doubles with each round, as the next two do."),
     CONSENSUS_PREVOTE(
             "consensus.prevote", "300ms", "Prevote timeout, which starts when a quorum has prevoted without agreeing."),
     CONSENSUS_PRECOMMIT(

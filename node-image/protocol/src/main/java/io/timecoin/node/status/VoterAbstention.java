@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Why a running voter does not count, and when it will again. The heights are those of the node's head.
@@ -12,8 +14,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param countsAt the lowest height at which it can count again
  * @param needsClosingBlock whether it is mute: the block at that height, or a later one, must be a closing block, which
  *     needs a quorum of voters that count
+ * @param awaitedSlot the slot whose block must come first, because a repair could not read how far the store had got.
+ *     No extra block shortens that wait
  */
-public record VoterAbstention(Cause cause, long signsAt, long countsAt, boolean needsClosingBlock) {
+public record VoterAbstention(
+        Cause cause, long signsAt, long countsAt, boolean needsClosingBlock, Optional<Instant> awaitedSlot) {
     /** What has happened to the voter's store. */
     public enum Cause {
         /** It lacks votes or locks that the key may have signed. */
@@ -33,5 +38,10 @@ public record VoterAbstention(Cause cause, long signsAt, long countsAt, boolean 
 
     public VoterAbstention {
         cause = requireNonNullElse(cause, Cause.OTHER);
+    }
+
+    /** Creates an abstention that waits for no slot. */
+    public VoterAbstention(Cause cause, long signsAt, long countsAt, boolean needsClosingBlock) {
+        this(cause, signsAt, countsAt, needsClosingBlock, Optional.empty());
     }
 }

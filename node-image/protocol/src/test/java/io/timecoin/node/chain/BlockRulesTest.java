@@ -32,7 +32,7 @@ class BlockRulesTest {
 
         assertThat(valid.after().height()).isEqualTo(1);
         assertThat(valid.after().hash()).isEqualTo(NEXT.hash());
-        assertThat(valid.after().timestamp()).isEqualTo(GENESIS.slotTime(1).getEpochSecond());
+        assertThat(valid.after().timestamp()).isEqualTo(GENESIS.schedule().slot(1).getEpochSecond());
         assertThat(valid.after().utxo()).isEqualTo(STATE.utxo().apply(valid.changes()));
         assertThat(valid.changes()).hasSize(MEMBERS.size());
     }
@@ -46,7 +46,7 @@ class BlockRulesTest {
         }
 
         assertThat(state.height()).isEqualTo(5);
-        assertThat(state.timestamp()).isEqualTo(GENESIS.slotTime(5).getEpochSecond());
+        assertThat(state.timestamp()).isEqualTo(GENESIS.schedule().slot(5).getEpochSecond());
     }
 
     @Test

@@ -75,8 +75,8 @@ class GenesisTest {
 
     @Test
     void slotsFollowOneAnotherFromTheGenesisTime() {
-        assertThat(GENESIS.slotTime(0)).isEqualTo("2025-12-01T00:00:00Z");
-        assertThat(GENESIS.slotTime(30)).isEqualTo("2025-12-01T00:01:00Z");
+        assertThat(GENESIS.schedule().slot(0)).isEqualTo("2025-12-01T00:00:00Z");
+        assertThat(GENESIS.schedule().slot(30)).isEqualTo("2025-12-01T00:01:00Z");
     }
 
     @ParameterizedTest

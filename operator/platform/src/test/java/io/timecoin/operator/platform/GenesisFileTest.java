@@ -67,8 +67,8 @@ class GenesisFileTest {
         Genesis genesis = genesis(YAML.replace(", blockInterval: 2s", ""));
 
         assertThat(genesis.blockIntervalSeconds()).isEqualTo(600);
-        assertThat(genesis.slotTime(2)).isEqualTo(Instant.parse("2026-11-01T00:00:00Z"));
-        assertThat(genesis(YAML + "  rollout: {gates: {blocks: {minAdvance: 5}}}").slotTime(5))
+        assertThat(genesis.schedule().slot(2)).isEqualTo(Instant.parse("2026-11-01T00:00:00Z"));
+        assertThat(genesis(YAML + "  rollout: {gates: {blocks: {minAdvance: 5}}}").schedule().slot(5))
                 .isEqualTo(Instant.parse("2026-11-01T00:00:00Z"));
     }
 
@@ -76,7 +76,7 @@ class GenesisFileTest {
     void anExplicitGenesisTimeIsKept() {
         Genesis genesis = genesis(YAML.replace("2s}", "2s, genesisTime: '2027-03-01T12:00:01Z'}"));
 
-        assertThat(genesis.slotTime(0)).isEqualTo(Instant.parse("2027-03-01T12:00:01Z"));
+        assertThat(genesis.schedule().slot(0)).isEqualTo(Instant.parse("2027-03-01T12:00:01Z"));
     }
 
     @Test

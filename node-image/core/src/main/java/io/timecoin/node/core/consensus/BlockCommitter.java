@@ -4,7 +4,6 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockVerdict;
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.KnownPayments;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.core.event.NodeAction;
@@ -28,7 +27,6 @@ import java.util.Optional;
  * @param rebuiltFor the height of the last block that caused a rebuild of the UTXO set, or 0
  */
 record BlockCommitter(
-        Genesis genesis,
         PublicKey own,
         LocalChain chain,
         KnownPayments known,
@@ -47,9 +45,13 @@ record BlockCommitter(
     /** Voters commit a quarter at a time, so that the others are a quorum that approves payments meanwhile. */
     static final int TURNS = 4;
 
-    /** Records a decision. Returns whether its commit waits for {@link NodeTimer.CommitDue}. */
-    boolean decided(Block block, int round) {
-        budget.decided(BlockBudget.bytes(block), round, sinceSlot(block.height()));
+    /**
+     * Records a decision. Returns whether its commit waits for {@link NodeTimer.CommitDue}.
+     *
+     * @param took the time since the block was due
+     */
+    boolean decided(Block block, int round, Duration took) {
+        budget.decided(BlockBudget.bytes(block), round, took);
         boolean pauses = changes(block).size() >= slices.pausedChanges();
         if (pauses) {
             int turn = chain.members().keys().headSet(own).size() % TURNS;
@@ -78,23 +80,26 @@ record BlockCommitter(
      * Commits a decided block, or returns why it cannot.
      *
      * @param byCertificate whether a peer's certificate decided it, so that only this node may be late
+     * @param took the time since the block was due
      */
-    Optional<String> commit(CertifiedBlock block, boolean byCertificate) {
+    Optional<String> commit(CertifiedBlock block, boolean byCertificate, Duration took) {
         PublicKey leader = chain.next().leader(block.certificate().round());
         Optional<String> refusal = chain.commit(block, known);
         if (refusal.isEmpty()) {
             CommitCertificate certificate = block.certificate();
             activity.signedHeight(certificate);
             activity.led(leader, block.height());
-            boolean missed = !byCertificate && missedSlots.decided(sinceSlot(block.height() + 1).isPositive());
+            boolean isExtra = block.block().isExtra();
+            boolean missed = !isExtra && !byCertificate && missedSlots.decided(step.now().isAfter(chain.nextSlot()));
             step.add(
                     new NodeReport.BlockCommitted(
                             block.height(),
                             block.block().hash(),
                             certificate.round(),
                             certificate.signatures().size(),
-                            sinceSlot(block.height()),
-                            missed));
+                            took,
+                            missed,
+                            isExtra));
         }
         return refusal;
     }
@@ -114,9 +119,5 @@ record BlockCommitter(
         step.add(new Write.Rebuild(block.height()));
         step.add(new NodeEffect.Restart());
         return "its UTXO set is corrupt and is being rebuilt from the blocks: " + refusal;
-    }
-
-    private Duration sinceSlot(long height) {
-        return Duration.between(genesis.slotTime(height), step.now());
     }
 }

@@ -8,7 +8,6 @@ import io.timecoin.node.consensus.Validity;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.finality.FinalityDriver;
-import io.timecoin.node.core.rules.RulesDriver;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.step.RoundRobin;
@@ -24,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Validates blocks for consensus. A block waits until this node has a finality certificate for each of its transactions
@@ -44,7 +44,10 @@ final class BlockValidator {
 
     private final LocalChain chain;
     private final FinalityDriver finality;
-    private final RulesDriver rules;
+
+    /** Whether this node prevotes for a valid block of its own accord. */
+    private final Predicate<Block> judge;
+
     private final Slices slices;
     private final Step<NodeEffect> step;
 
@@ -57,10 +60,11 @@ final class BlockValidator {
     /** Whether a block is added or partly validated, and the timer for its next slice is armed. */
     private boolean isPaused;
 
-    BlockValidator(LocalChain chain, FinalityDriver finality, RulesDriver rules, Slices slices, Step<NodeEffect> step) {
+    BlockValidator(
+            LocalChain chain, FinalityDriver finality, Predicate<Block> judge, Slices slices, Step<NodeEffect> step) {
         this.chain = chain;
         this.finality = finality;
-        this.rules = rules;
+        this.judge = judge;
         this.slices = slices;
         this.step = step;
     }
@@ -144,7 +148,7 @@ final class BlockValidator {
     }
 
     private Validity withOwnOpinion(Block block, Validity validity) {
-        return validity instanceof Validity.Valid(Hash utxo) && !rules.judge(block)
+        return validity instanceof Validity.Valid(Hash utxo) && !judge.test(block)
                 ? new Validity.Opposed(utxo)
                 : validity;
     }

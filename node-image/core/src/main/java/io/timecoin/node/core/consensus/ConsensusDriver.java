@@ -9,6 +9,7 @@ import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.consensus.ConsensusEffect;
 import io.timecoin.node.consensus.ConsensusEvent;
@@ -17,6 +18,7 @@ import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.consensus.ConsensusTimeout;
 import io.timecoin.node.consensus.ConsensusView;
 import io.timecoin.node.consensus.HeightConsensus;
+import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.core.event.DiskState;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
@@ -68,7 +70,7 @@ public final class ConsensusDriver {
     private boolean byCertificate;
     private int reportedRound;
 
-    /** When the current height began, or when its slot opens if that is later. */
+    /** When the current height was opened before its slot; otherwise when it began, or its slot if that is later. */
     private Instant dueSince = Instant.MAX;
 
     /** Why this node has stopped signing permanently. */
@@ -93,18 +95,17 @@ public final class ConsensusDriver {
         this.chain = chain;
         this.finality = finality;
         this.rules = rules;
-        this.checks = new BlockValidator(chain, finality, rules, settings.slices(), step);
+        this.checks = new BlockValidator(chain, finality, this::judge, settings.slices(), step);
 
         this.peers = peers;
         this.activity = activity;
         this.step = step;
 
         this.missedSlots = new MissedSlots(found.missedSlots(), chain.height() > 0, step);
-        this.slotTimer = new SlotTimer(settings.genesis(), step);
+        this.slotTimer = new SlotTimer(chain, step);
         this.own = settings.local().signer();
         this.committer =
                 new BlockCommitter(
-                        settings.genesis(),
                         own.publicKey(),
                         chain,
                         finality.state().contents(),
@@ -115,7 +116,7 @@ public final class ConsensusDriver {
                         settings.slices(),
                         step);
 
-        this.protection = new DoubleSignProtection(settings.genesis(), chain, own.publicKey(), found, step);
+        this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);
     }
 
     /** Returns the double-signing protection of this node's key. */
@@ -203,7 +204,7 @@ public final class ConsensusDriver {
         }
         byCertificate = false;
         reportedRound = 0;
-        Instant slot = settings.genesis().slotTime(next.height());
+        Instant slot = chain.nextSlot();
         dueSince = slot.isAfter(step.now()) ? slot : step.now();
         checks.clear();
         Optional<Signer> signer =
@@ -215,9 +216,16 @@ public final class ConsensusDriver {
                         new HeightConsensus(
                                 next,
                                 signer,
-                                settings.timeouts(),
-                                protection.record().filter(_ -> signer.isPresent())));
-        slotTimer.begin(next.height());
+                                timeouts(),
+                                protection.record().filter(_ -> signer.isPresent()),
+                                slotTimer.isDue() ? BlockKind.SCHEDULED : chain.soonestKind()));
+        slotTimer.arm();
+    }
+
+    private Timeouts timeouts() {
+        return chain.hasExtraBlocks()
+                ? settings.timeouts().withExtraBlocks()
+                : settings.timeouts().atInterval(chain.schedule().interval());
     }
 
     /**
@@ -238,52 +246,36 @@ public final class ConsensusDriver {
         return deciding.isPresent() && dueSince.isBefore(now.minus(duration));
     }
 
-    /** Whether the slot of the height has come, so that other nodes may have its block. */
-    boolean isDue(long height) {
-        return !settings.genesis().slotTime(height).isAfter(step.now());
-    }
-
     public boolean isDeciding(long height) {
         return deciding.filter(current -> current.height() == height).isPresent();
     }
 
     /** Opens the slot of the height if its time has come, and otherwise rearms the timer. */
     public void slotDue(long height) {
-        if (isDeciding(height) && slotTimer.fired(height)) {
+        if (isDeciding(height) && slotTimer.fired()) {
             feed(new ConsensusEvent.SlotOpened());
         }
     }
 
-    /** Opens the slot of the height before its time, as the owner asks, unless there is a {@link #refusalOfSlot}. */
-    public void slotRequested(long height) {
-        if (refusalOfSlot(height, step.now()).isEmpty() && slotTimer.request(height)) {
-            rules.openedEarly();
-            step.add(new NodeReport.SlotOpenedEarly(height, settings.genesis().slotTime(height)));
+    /** Opens the current height for an extra block, if that is the kind which is due. */
+    void openExtra() {
+        if (deciding.filter(current -> current.dueKind() == BlockKind.EXTRA && !hasBegun(current)).isPresent()) {
+            feed(new ConsensusEvent.ExtraOpened());
         }
     }
 
-    /** Returns why this node does not open the slot of the height now, as a sentence fragment. */
-    public Optional<String> refusalOfSlot(long height, Instant now) {
-        if (height != chain.height() + 1) {
-            return Optional.of("the next block of this node is " + (chain.height() + 1));
-        }
-        if (!chain.members().contains(own.publicKey())) {
-            return Optional.of("this node is not a voter");
-        }
-        if (!isDeciding(height) || isHalted() || chain.isRewinding() || protection.abstainsThrough().isPresent()) {
-            return Optional.of("this node does not take part in consensus now; /health/ready says why");
-        }
-        return slotTimer
-                .refusal(height, now)
-                .or(() ->
-                        isBacklogged()
-                                ? Optional.of("the final payments do not fit into one block")
-                                : Optional.empty());
+    /** Whether the rounds of the current height have begun. */
+    boolean isOpen() {
+        return deciding.filter(ConsensusDriver::hasBegun).isPresent();
     }
 
-    /** Whether the gap after an early block could fill the mempool with final payments. */
-    public boolean isBacklogged() {
-        return finality.state().contents().exceedsOneBlock();
+    /** Whether the rounds of the current height have begun, although its slot has not by this node's clock. */
+    boolean isOpenBeforeSlot() {
+        return deciding.filter(current -> current.dueKind() == BlockKind.EXTRA && hasBegun(current)).isPresent();
+    }
+
+    private static boolean hasBegun(HeightConsensus height) {
+        return height.currentStep() != ConsensusStep.IDLE;
     }
 
     public void timedOut(ConsensusTimeout timeout) {
@@ -356,14 +348,32 @@ public final class ConsensusDriver {
     }
 
     private void feed(ConsensusEvent event) {
+        if (deciding.filter(current -> current.dueKind() == BlockKind.EXTRA).isPresent() && slotTimer.isDue()) {
+            // The clock has jumped, or the host has slept, and the timer would notice that only seconds later.
+            apply(new ConsensusEvent.SlotOpened());
+        }
+        apply(event);
+    }
+
+    private void apply(ConsensusEvent event) {
         if (event instanceof ConsensusEvent.BlockChecked(Block block, _) && BlockTerms.closes(block)) {
             // Before the prevote, so that they arrive before their leader's round begins.
             deciding.ifPresent(current -> finality.showDebts(nextLeaders(current.round())));
         }
-        deciding.ifPresent(current -> perform(event, current.step(event)));
+        deciding.ifPresent(current -> {
+            List<ConsensusEffect> effects = current.step(event);
+            if (hasBegun(current) && step.now().isBefore(dueSince)) {
+                dueSince = step.now();
+            }
+            perform(event, effects);
+        });
         deciding.filter(current -> current.round() > reportedRound)
                 .map(HeightConsensus::view)
                 .ifPresent(this::reportRound);
+    }
+
+    private boolean judge(Block block) {
+        return rules.judge(block, chain.next().leader(deciding.map(HeightConsensus::round).orElse(0)));
     }
 
     private List<PublicKey> nextLeaders(int round) {
@@ -397,7 +407,7 @@ public final class ConsensusDriver {
             case ConsensusEffect.Send(PublicKey to, MemberMessage message) -> peers.send(to, message);
             case ConsensusEffect.Arm(ConsensusTimeout timeout, Duration after) ->
                     step.add(new NodeEffect.Arm(new NodeTimer.Consensus(timeout), after));
-            case ConsensusEffect.BuildBlock(int round) -> feed(new ConsensusEvent.BlockBuilt(rules.buildNext(round)));
+            case ConsensusEffect.BuildBlock(int round) -> build(round);
             case ConsensusEffect.CheckBlock(Block block) -> {
                 checks.add(block);
                 recheck();
@@ -405,7 +415,7 @@ public final class ConsensusDriver {
             case ConsensusEffect.RequestBlock(Hash block, List<PublicKey> from) ->
                     peers.requestBlock(chain.height() + 1, block, from);
             case ConsensusEffect.Decided(Block block, CommitCertificate certificate) -> {
-                if (!committer.decided(block, certificate.round())) {
+                if (!committer.decided(block, certificate.round(), sinceDue(BlockKind.of(block)))) {
                     commit(new CertifiedBlock(block, certificate));
                 }
             }
@@ -422,6 +432,17 @@ public final class ConsensusDriver {
             }
             case ConsensusEffect.Halted(String sentence) -> halt(sentence);
         }
+    }
+
+    private void build(int round) {
+        deciding.map(current -> rules.buildNext(round, current.dueKind(), sinceDue(current.dueKind())))
+                .ifPresent(block -> feed(new ConsensusEvent.BlockBuilt(block)));
+    }
+
+    /** Returns for how long a block of this kind has been due: since its slot, or since the height was opened. */
+    private Duration sinceDue(BlockKind kind) {
+        Instant due = kind == BlockKind.SCHEDULED ? chain.nextSlot() : dueSince;
+        return due.isAfter(step.now()) && kind == BlockKind.EXTRA ? Duration.ZERO : Duration.between(due, step.now());
     }
 
     /** All rewind blocks share a voting ID, so an honest voter's signatures in two rewinds to one backup conflict. */
@@ -461,7 +482,7 @@ public final class ConsensusDriver {
     }
 
     private void commit(CertifiedBlock block) {
-        Optional<String> refusal = committer.commit(block, byCertificate);
+        Optional<String> refusal = committer.commit(block, byCertificate, sinceDue(BlockKind.of(block.block())));
         if (refusal.isPresent()) {
             commitFailed(block.block(), refusal.get());
             return;

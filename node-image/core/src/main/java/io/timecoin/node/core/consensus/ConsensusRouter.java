@@ -15,7 +15,6 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.peers.MessageRelay;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
@@ -105,7 +104,13 @@ public final class ConsensusRouter {
         }
     }
 
-    private void requestStatus(ConnectionId peer) {
+    /** Whether other nodes may have the block after the next one. */
+    private boolean mayLackSeveralBlocks() {
+        return chain.hasExtraBlocks() || !chain.schedule().slotAfter(chain.nextSlot()).isAfter(step.now());
+    }
+
+    /** Asks a peer that has spoken of a later height for its head, unless it has just been asked. */
+    void requestStatus(ConnectionId peer) {
         if (asked.tryAcquire(peer)) {
             step.add(new NodeAction.Send(peer, new GetChainStatus()));
         }
@@ -180,11 +185,8 @@ public final class ConsensusRouter {
     /** Returns why a certificate is not that of a quorum of these voters on this branch. */
     public Optional<String> faultFor(MemberSet voters, CommitCertificate certificate, Branch branch) {
         HeightContext context =
-                new HeightContext(
-                        branch.votingId(chain.chainId(), certificate.height()),
-                        certificate.height(),
-                        Hash.ZERO,
-                        voters);
+                HeightContext.ofCertificate(
+                        branch.votingId(chain.chainId(), certificate.height()), certificate.height(), voters);
         return faultOf(new ConsensusVerifier(context, signatures).verify(certificate));
     }
 
@@ -224,7 +226,7 @@ public final class ConsensusRouter {
                 }
             }
             case BlockCommit commit -> {
-                boolean mayLag = driver.isDeciding(height) && driver.isDue(height + 1);
+                boolean mayLag = driver.isDeciding(height) && mayLackSeveralBlocks();
                 if (verifyAndDeliver(
                                 from,
                                 height,

@@ -7,6 +7,8 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.step.Step;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Keeps a key from approving payments while its store may lack a lock, or the block that has replaced one (finality.md,
@@ -46,8 +48,14 @@ final class LostLocks {
 
     private final LocalChain chain;
     private final Step<NodeEffect> step;
-    private final Wait atStart;
+
+    /** The wait that earlier processes and repairs have left. */
+    private Wait atStart;
+
     private Wait stored;
+
+    /** The latest slot that the head can have had before a repair. No wait ends until the chain is there. */
+    private Optional<Instant> awaitedSlot;
 
     /** The wait of a disk that is only unverified. It stays out of the store, so that vouching can undo it. */
     private Wait presumed = Wait.NONE;
@@ -57,6 +65,30 @@ final class LostLocks {
         this.step = step;
         this.atStart = new Wait(found.locksLostThrough(), found.abstainsThrough());
         this.stored = atStart;
+        this.awaitedSlot = Optional.of(found.lostHeadSlot()).filter(slot -> slot > 0).map(Instant::ofEpochSecond);
+        reached(chain.height(), chain.head().time());
+    }
+
+    /** Turns the awaited slot into heights, if a block has it or a later timestamp. */
+    private void reached(long height, Instant timestamp) {
+        awaitedSlot
+                .filter(slot -> !timestamp.isBefore(slot))
+                .ifPresent(slot -> {
+                    long oldHead = Abstention.heightOfSlot(chain.schedule(), slot, height, timestamp);
+                    Wait wait =
+                            new Wait(
+                                    atStart.muteThrough() > 0 ? Abstention.locksLostThrough(oldHead) : 0,
+                                    Abstention.afterLoss(0, oldHead));
+                    atStart = atStart.and(wait);
+                    save(stored.and(wait));
+                    awaitedSlot = Optional.empty();
+                    step.add(new Write.LostHeadDated());
+                });
+    }
+
+    /** Returns the slot whose block must come before the key's wait has a height. */
+    Optional<Instant> awaitedSlot() {
+        return awaitedSlot;
     }
 
     /** Stores a loss whose height is not known yet, because a restart during the sync may not find it again. */
@@ -118,11 +150,13 @@ final class LostLocks {
     void recovered() {
         dropPresumed();
         stored = Wait.NONE;
+        awaitedSlot = Optional.empty();
         step.add(new Write.Abstain(0));
     }
 
     void committed(Block block) {
-        if (muteThrough() > 0 && BlockTerms.closes(block)) {
+        reached(block.height(), Instant.ofEpochSecond(block.header().timestamp()));
+        if (muteThrough() > 0 && awaitedSlot.isEmpty() && BlockTerms.closes(block)) {
             presumed = presumed.afterClosing(block.height());
             save(stored.afterClosing(block.height()));
         }

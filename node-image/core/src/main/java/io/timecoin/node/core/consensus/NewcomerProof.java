@@ -1,9 +1,10 @@
 package io.timecoin.node.core.consensus;
 
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Decides when a store has followed the chain since before any seat of its key (consensus.md, Lost disks). A store that
@@ -11,13 +12,12 @@ import java.time.Instant;
  * have committed when it began, and only a quorum or the clock can bound that.
  */
 final class NewcomerProof {
-    private final Genesis genesis;
+
     private final LocalChain chain;
     private long boundByQuorum = Long.MAX_VALUE;
-    private long boundByClock = Long.MAX_VALUE;
+    private Instant boundByClock = Instant.MAX;
 
-    NewcomerProof(Genesis genesis, LocalChain chain) {
-        this.genesis = genesis;
+    NewcomerProof(LocalChain chain) {
         this.chain = chain;
     }
 
@@ -34,10 +34,10 @@ final class NewcomerProof {
             boundByQuorum = Math.min(boundByQuorum, chain.height() + (chain.rules().hasSeats() ? 1 : 0));
         }
         Instant latest = now.plus(NodeStatus.Chain.CLOCK_TOLERANCE);
-        long due = Abstention.heightDue(genesis, latest);
-        boolean isClockBehind = chain.height() > due || latest.isBefore(genesis.slotTime(0));
-        boundByClock = isClockBehind ? Long.MAX_VALUE : Math.min(boundByClock, due);
+        Instant due = chain.schedule().latestPossibleSlot(latest);
+        boolean isClockBehind = chain.head().time().isAfter(due) || latest.isBefore(chain.schedule().start());
+        boundByClock = isClockBehind ? Instant.MAX : Collections.min(List.of(boundByClock, due));
         return (hasQuorumAtHead && chain.height() >= boundByQuorum)
-                || (chain.height() >= boundByClock && chain.nextSlot().isAfter(now));
+                || (!chain.head().time().isBefore(boundByClock) && chain.nextSlot().isAfter(now));
     }
 }

@@ -7,6 +7,7 @@ import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Motion;
 import io.timecoin.node.status.NodeStatus;
+import java.time.Instant;
 import java.util.stream.LongStream;
 
 /** Reads from the last {@link NodeStatus.Chain#RECENT} blocks whether a key may be voting at the head. */
@@ -19,6 +20,20 @@ record RecentVotes(LocalChain chain, PublicKey key) {
     /** Whether the store has all those blocks, which it lacks after a snapshot import. */
     boolean areAllKnown() {
         return chain.recentCertificates().size() > Math.min(chain.height(), NodeStatus.Chain.RECENT - 1);
+    }
+
+    /** Whether those blocks may span only seconds, which a voter can miss without ever having left. */
+    boolean includeExtraBlocks() {
+        // Without an extra block, each of them has a slot of its own.
+        long first = Math.max(0, chain.height() - NodeStatus.Chain.RECENT);
+        Instant head = chain.head().time();
+        return chain.hasExtraBlocks()
+                && chain.block(first)
+                        .map(oldest -> Instant.ofEpochSecond(oldest.block().header().timestamp()))
+                        .filter(oldest ->
+                                chain.schedule().slotNumber(head) - chain.schedule().slotNumber(oldest)
+                                        == chain.height() - first)
+                        .isEmpty();
     }
 
     /**

@@ -13,6 +13,8 @@ import java.util.Optional;
  *
  * @param abstainsThrough the last height at which the key approves no payments
  * @param locksLostThrough the height above which a closing block ends a loss of the locks
+ * @param lostHeadSlot the latest slot that the old head can have had, in seconds since 1970, if the clock had to bound
+ *     it. Extra blocks can put that slot above both heights, so the node raises them when it gets there
  * @param adopted the latest voter set whose lock handover the locks reflect. After a repair it counts only {@linkplain
  *     #adoptedWithBackup together with a backup}
  * @param adoptedBeforeRepair the latest such set before a repair that has not ended yet
@@ -21,19 +23,20 @@ import java.util.Optional;
 public record RepairMarks(
         long abstainsThrough,
         long locksLostThrough,
+        long lostHeadSlot,
         long adopted,
         long adoptedBeforeRepair,
         Optional<RepairedStore> repaired) {
     /** The marks of a new store. */
-    public static final RepairMarks NONE = new RepairMarks(0, 0, 0, 0, Optional.empty());
+    public static final RepairMarks NONE = new RepairMarks(0, 0, 0, 0, 0, Optional.empty());
 
     /**
      * Returns the marks of the store that replaces the one with these.
      *
      * @param chainId the hash of the genesis block
-     * @param heightDue the {@linkplain Abstention#heightDue highest block that can have been decided}
+     * @param due how far the chain can have got by now
      */
-    public RepairMarks afterRepair(ReplacedStore old, Hash chainId, long heightDue) {
+    public RepairMarks afterRepair(ReplacedStore old, Hash chainId, Abstention.Due due) {
         Optional<Long> height =
                 switch (old.head()) {
                     case Head.At at -> Optional.of(at.height());
@@ -47,7 +50,7 @@ public record RepairMarks(
                                 abstainsThrough, adoptedBeforeRepair, height.orElse(Long.MAX_VALUE), old.set());
         boolean isTrusted = hasAllLocks && height.isPresent();
         // The store's own heights count too, in case the clock is behind.
-        long known = Math.max(Math.max(height.orElse(0L), old.signedHeight()), heightDue);
+        long known = Math.max(Math.max(height.orElse(0L), old.signedHeight()), due.height());
         long keptLoss = isOfThisChain ? locksLostThrough : 0;
         // The first set of a branch needs no handover, so none is stored.
         long everAdopted = Math.max(Math.max(adopted, old.firstSet()), adoptedBeforeRepair);
@@ -56,6 +59,7 @@ public record RepairMarks(
                         ? Abstention.afterRepair(abstainsThrough, height.orElseThrow())
                         : Abstention.afterLoss(abstainsThrough, known),
                 hasAllLocks ? keptLoss : Math.max(locksLostThrough, Abstention.locksLostThrough(known)),
+                isTrusted ? lostHeadSlot : Math.max(lostHeadSlot, due.slot()),
                 isTrusted ? adopted : 0,
                 // It vouches for the locks, which may just have been dropped.
                 isOfThisChain && old.loss() != Loss.SIGNING_STATE ? everAdopted : 0,

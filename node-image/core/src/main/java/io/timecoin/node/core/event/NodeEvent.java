@@ -57,7 +57,7 @@ public sealed interface NodeEvent {
      */
     record RolloutKnown(boolean isFinal) implements NodeEvent {}
 
-    /** The node's owner asks for the block of this height before its slot. No peer can cause this event. */
+    /** The node's owner asks for an extra block at this height. */
     record SlotRequested(long height) implements NodeEvent {}
 
     /**
@@ -84,6 +84,13 @@ public sealed interface NodeEvent {
     record Endorsed(Set<NodeId> masternodes) implements NodeEvent {
         public Endorsed {
             masternodes = Set.copyOf(masternodes);
+        }
+    }
+
+    /** Replaces the list of voters that the node's owner has given up. */
+    record NamedLost(Set<NodeId> voters) implements NodeEvent {
+        public NamedLost {
+            voters = Set.copyOf(voters);
         }
     }
 

@@ -9,7 +9,6 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.shutdown.ShutdownReason;
 import java.time.Duration;
-import java.time.Instant;
 
 /** An event for logs and metrics. */
 public sealed interface NodeReport extends NodeAction {
@@ -22,10 +21,12 @@ public sealed interface NodeReport extends NodeAction {
      * A block was committed by consensus on this node.
      *
      * @param signatures the number of precommits in the certificate so far
-     * @param afterSlot the time from the opening of the slot to the commit
+     * @param afterSlot the time to the commit from the slot, or from the opening of an extra block's height
      * @param missed whether the next slot had already opened
+     * @param extra whether it is an extra block
      */
-    record BlockCommitted(long height, Hash hash, int round, int signatures, Duration afterSlot, boolean missed)
+    record BlockCommitted(
+            long height, Hash hash, int round, int signatures, Duration afterSlot, boolean missed, boolean extra)
             implements NodeReport {}
 
     /** The rule set with this number activated at this height. */
@@ -37,8 +38,8 @@ public sealed interface NodeReport extends NodeAction {
     /** A committed block has settled: all locks have ended, and the voters stay. */
     record Settled(long height) implements NodeReport {}
 
-    /** The slot of a height was opened before its time, because the owner asked. */
-    record SlotOpenedEarly(long height, Instant slot) implements NodeReport {}
+    /** The node's owner has asked for an extra block at this height. */
+    record BlockRequested(long height) implements NodeReport {}
 
     /** A later round started, because the previous leader timed out or its block got no quorum. */
     record RoundStarted(long height, int round, String leader) implements NodeReport {}

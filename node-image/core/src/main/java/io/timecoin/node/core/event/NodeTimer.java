@@ -16,7 +16,7 @@ public sealed interface NodeTimer {
      */
     default boolean isSlow() {
         return switch (this) {
-            case Sync _, SlotOpens _, ValidationDue _, CommitDue _ -> true;
+            case Sync _, SlotOpens _, ExtraBlockAllowed _, ExtraBlockPoll _, ValidationDue _, CommitDue _ -> true;
             case Finality(FinalityTimer timer) -> timer == FinalityTimer.CLEAN;
             case Peers _,
                     Consensus _,
@@ -59,4 +59,10 @@ public sealed interface NodeTimer {
 
     /** The slot of the height opens by the local clock. */
     record SlotOpens(long height) implements NodeTimer {}
+
+    /** The pause after the last commit has passed, so an extra block may follow. */
+    record ExtraBlockAllowed() implements NodeTimer {}
+
+    /** A final payment has become old enough for a block, or a request for one is due to be repeated. */
+    record ExtraBlockPoll() implements NodeTimer {}
 }

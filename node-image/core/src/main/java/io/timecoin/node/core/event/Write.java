@@ -86,6 +86,9 @@ public sealed interface Write extends NodeEffect {
      */
     record LocksLost(long through) implements Write {}
 
+    /** Deletes the slot that bounded a lost head, because the heights written before it now do. */
+    record LostHeadDated() implements Write {}
+
     /**
      * Stores a transaction and locks all its inputs for it, under rule sets 1 to 3.
      *

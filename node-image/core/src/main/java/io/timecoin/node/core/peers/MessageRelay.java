@@ -13,6 +13,7 @@ import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MemberNotice;
@@ -128,7 +129,7 @@ public final class MessageRelay {
                         .filter(entry -> entry.getValue().contains(author))
                         .map(Map.Entry::getKey)
                         .filter(connection -> !connection.equals(from))
-                        .filter(connection -> !hasClaims(message) || peers.hasCapability(connection, Capability.CLAIMS))
+                        .filter(connection -> canRead(connection, message))
                         .filter(connection ->
                                 !(message instanceof MasternodeMessage.HeartbeatAttestation && isStandby(connection)))
                         .toList();
@@ -151,8 +152,13 @@ public final class MessageRelay {
         return message instanceof MemberNotice ? PresenceTracker.DEDUP_WINDOW : DEDUP_WINDOW;
     }
 
-    private static boolean hasClaims(Message message) {
-        return message instanceof FinalityMessage.TransactionApprovals batch && !batch.claims().isEmpty();
+    private boolean canRead(ConnectionId connection, Message message) {
+        return switch (message) {
+            case FinalityMessage.TransactionApprovals batch when !batch.claims().isEmpty() ->
+                    peers.hasCapability(connection, Capability.CLAIMS);
+            case ExtensionMessage.ExtraBlockRequest _ -> peers.hasCapability(connection, Capability.EXTRA_BLOCKS);
+            case Message _ -> true;
+        };
     }
 
     private boolean isStandby(ConnectionId connection) {

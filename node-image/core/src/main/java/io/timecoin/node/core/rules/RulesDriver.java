@@ -1,8 +1,10 @@
 package io.timecoin.node.core.rules;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.finality.FinalityDriver;
@@ -15,9 +17,11 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.rules.FailedClosings;
 import io.timecoin.node.rules.Motions;
 import io.timecoin.node.rules.ProposalBackoff;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Backoff;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -52,6 +56,10 @@ public final class RulesDriver {
     private final MemberNotices notices;
     private final Step<NodeEffect> step;
     private final ProposalBackoff backoff;
+    private final FailedClosings failedClosings;
+
+    /** A change that only this voter wants must not keep an idle chain making blocks. */
+    private final Backoff<BlockTerms> openings;
 
     private Rollout rollout = Rollout.NONE;
     private RuleSet reported;
@@ -61,7 +69,8 @@ public final class RulesDriver {
     /** The terms of the closing block for which this voter has paused at the current height. */
     private Optional<BlockTerms> pausedFor = Optional.empty();
 
-    private boolean isOpenedEarly;
+    /** The changes that this voter wanted when it last asked itself. */
+    private List<BlockTerms> wantedChanges = List.of();
 
     public RulesDriver(
             NodeSettings node,
@@ -80,9 +89,9 @@ public final class RulesDriver {
         this.finality = finality;
         this.notices = notices;
         this.step = step;
-        this.backoff =
-                new ProposalBackoff(
-                        Duration.ofSeconds(node.genesis().blockIntervalSeconds()), node.rules().awayAfter());
+        this.backoff = new ProposalBackoff(chain::pace, node.rules().awayAfter());
+        this.failedClosings = new FailedClosings(node.rules().awayAfter());
+        this.openings = new Backoff<>(node.rules().awayAfter());
         this.reported = chain.rules();
     }
 
@@ -107,13 +116,14 @@ public final class RulesDriver {
         return agrees ? RuleSet.NEWEST : chain.rules();
     }
 
-    /** Builds this node's block for a round. */
-    public Block buildNext(int round) {
+    /** Builds this node's block for a round, which has been due for this long. */
+    public Block buildNext(int round, BlockKind kind, Duration sinceDue) {
         if (chain.isRewinding()) {
             Optional<Long> set = Optional.of(Branch.firstSetAt(step.now(), chain.membership().number()));
-            return chain.buildNext(new BlockTerms(chain.rules(), Optional.empty(), set), finality.includable(round));
+            return chain.buildNext(
+                    kind, new BlockTerms(chain.rules(), Optional.empty(), set), finality.includable(round, sinceDue));
         }
-        List<BlockTerms> changes = changes(round).filter(terms -> !terms.closes() || !isBeforeSlot()).toList();
+        List<BlockTerms> changes = changes(round).toList();
         Optional<BlockContent> closing =
                 changes.stream().anyMatch(terms -> terms.closes())
                         ? finality.state().closingContent()
@@ -122,7 +132,8 @@ public final class RulesDriver {
                 changes.stream().filter(terms -> !terms.closes() || closing.isPresent()).findFirst();
         change.filter(_ -> round == 0).ifPresent(terms -> backoff.proposed(terms, step.now()));
         BlockTerms terms = change.orElseGet(() -> new BlockTerms(chain.rules()));
-        return chain.buildNext(terms, closing.filter(_ -> terms.closes()).orElseGet(() -> finality.includable(round)));
+        return chain.buildNext(
+                kind, terms, closing.filter(_ -> terms.closes()).orElseGet(() -> finality.includable(round, sinceDue)));
     }
 
     /** Later rounds propose no change, so that a rejection costs few rounds. */
@@ -139,14 +150,20 @@ public final class RulesDriver {
         return seats.motions(step.now()).proposals().filter(this::isAgreed);
     }
 
-    /** Notes that the node's owner has opened the slot of the current height before its time. */
-    public void openedEarly() {
-        isOpenedEarly = true;
-    }
-
-    /** The other voters may not have been asked, so a voter that paused now could stay paused until the slot. */
-    private boolean isBeforeSlot() {
-        return isOpenedEarly && step.now().isBefore(chain.nextSlot());
+    /**
+     * Returns whether this voter would propose a change now, and has not just opened a height for it. The caller then
+     * opens one.
+     */
+    public boolean takeChangeToOpenFor() {
+        if (wantedChanges.isEmpty()) {
+            return false;
+        }
+        Optional<BlockTerms> due =
+                backoff.due(wantedChanges, step.now()).stream()
+                        .filter(change -> openings.allows(change, step.now()))
+                        .findFirst();
+        due.ifPresent(change -> openings.start(change, Schedule.EXTRA_BLOCK_GAP, step.now()));
+        return due.isPresent();
     }
 
     /** Tells finality if this voter has begun or ceased to want a closing block. Called after every event. */
@@ -156,11 +173,13 @@ public final class RulesDriver {
         }
         intendedAt = step.now();
         FinalityEvent.Intended now = new FinalityEvent.Intended(false, false);
+        wantedChanges = List.of();
         if (chain.rules().hasSeats() && chain.members().contains(own)) {
             Motions motions = seats.motions(step.now());
+            wantedChanges = motions.proposals().filter(this::isAgreed).toList();
             now =
                     new FinalityEvent.Intended(
-                            motions.proposals().anyMatch(this::isAgreedClosing),
+                            wantedChanges.stream().anyMatch(terms -> terms.closes()),
                             motions.activation().filter(this::isAgreedClosing).isPresent());
         }
         if (!now.equals(intent)) {
@@ -177,13 +196,18 @@ public final class RulesDriver {
      * Decides whether this node prevotes for a valid block of its own accord. For a closing block whose motion it
      * supports, it first pauses, whatever the answer. The answer then holds in every round, because its debts cannot
      * grow.
+     *
+     * @param leader of the current round
      */
-    public boolean judge(Block block) {
+    public boolean judge(Block block, PublicKey leader) {
         BlockTerms terms = BlockTerms.of(block).orElseThrow();
         if (!supports(terms)) {
             return false;
         }
         if (terms.closes()) {
+            if (chain.hasExtraBlocks() && !failedClosings.admit(leader, step.now())) {
+                return false;
+            }
             pausedFor = Optional.of(terms);
             finality.pause();
             return finality.coversDebts(block);
@@ -192,9 +216,7 @@ public final class RulesDriver {
     }
 
     private boolean supports(BlockTerms terms) {
-        if (terms.closes() && isBeforeSlot()) {
-            return false;
-        }
+
         if (chain.isRewinding()) {
             return terms.rewind().isPresent();
         }
@@ -218,7 +240,9 @@ public final class RulesDriver {
         }
         backoff.carried(terms);
         pausedFor = Optional.empty();
-        isOpenedEarly = false;
+        openings.clear(terms);
+        failedClosings.decided(terms.closes(), step.now());
+        seats.blockDated(block);
         if (block.height() == chain.height()) {
             seats.blockCommitted();
             intendedAt = Instant.MIN;

@@ -1,6 +1,6 @@
 package io.timecoin.node.core.rules;
 
-import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.peers.ApprovingVoters;
@@ -32,6 +32,9 @@ import java.util.TreeSet;
 
 /** Collects this node's observations of voters and standbys, for its {@link Motions} and its status. */
 public final class SeatMonitor {
+    /** A voter that its owner has named as lost keeps its seat until it has been silent this long. */
+    private static final Duration LOST_AFTER = Duration.ofMinutes(1);
+
     private final NodeSettings settings;
     private final PublicKey own;
     private final LocalChain chain;
@@ -44,8 +47,8 @@ public final class SeatMonitor {
     private final Step<NodeEffect> step;
     private final DowntimeTracker downtime;
 
-    /** This process has not seen who signed the blocks up to this height. */
-    private final long startHeight;
+    private final BlockTimes times;
+    private SortedSet<NodeId> lost = new TreeSet<>();
 
     private SortedSet<NodeId> endorsed = new TreeSet<>();
 
@@ -76,12 +79,22 @@ public final class SeatMonitor {
                         Duration.ofSeconds(settings.genesis().blockIntervalSeconds()),
                         found.absences(),
                         Instant.ofEpochMilli(settings.local().startMillis()));
-        this.startHeight = chain.height();
+        this.times = new BlockTimes(chain.head());
     }
 
     /** Replaces the list of masternodes that the node's owner endorses. */
     public void endorsed(Set<NodeId> masternodes) {
         endorsed = new TreeSet<>(masternodes);
+    }
+
+    /** Replaces the list of voters that the node's owner has given up. */
+    public void namedLost(Set<NodeId> voters) {
+        lost = new TreeSet<>(voters);
+    }
+
+    /** Notes the timestamp of each committed block. */
+    void blockDated(Block block) {
+        times.add(block, chain.members().keys().stream().map(activity::lastSignedHeight).toList());
     }
 
     /** Updates attendance after one or more blocks. A voter proves liveness by votes, a standby by heartbeats. */
@@ -114,14 +127,20 @@ public final class SeatMonitor {
 
     private Motions.Voter voter(Member member, Instant now) {
         PublicKey key = member.publicKey();
-        Genesis genesis = settings.genesis();
-        long signed = Math.max(activity.lastSignedHeight(key), startHeight);
+
         return new Motions.Voter(
                 member,
                 notices.signalledRules(key),
                 counting.counts(key, now),
                 downtime.silence(key),
-                Duration.between(genesis.slotTime(signed), genesis.slotTime(chain.height())));
+                times.since(activity.lastSignedHeight(key)),
+                !lost.isEmpty() && lost.contains(member.nodeId()) && hasBeenGone(key, now));
+    }
+
+    /** An idle chain has no votes, so heartbeats and connections count here. */
+    private boolean hasBeenGone(PublicKey voter, Instant now) {
+        Instant heard = activity.lastSignOfLife(voter).orElse(Instant.ofEpochMilli(settings.local().startMillis()));
+        return !presence.isReachable(voter, now) && !now.isBefore(heard.plus(LOST_AFTER));
     }
 
     private Motions.Standby standby(Member member, Instant now) {

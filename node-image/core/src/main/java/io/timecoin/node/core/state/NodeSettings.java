@@ -8,7 +8,6 @@ import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.step.Slices;
 import io.timecoin.node.sync.SyncSettings;
-import java.time.Duration;
 
 /**
  * The node's configuration, which is fixed while the process runs.
@@ -25,9 +24,4 @@ public record NodeSettings(
         SyncSettings sync,
         RuleSettings rules,
         Slices slices,
-        Capacity capacity) {
-
-    public NodeSettings {
-        timeouts = timeouts.atInterval(Duration.ofSeconds(genesis.blockIntervalSeconds()));
-    }
-}
+        Capacity capacity) {}

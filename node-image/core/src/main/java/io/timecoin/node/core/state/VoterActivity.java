@@ -131,6 +131,11 @@ public final class VoterActivity {
         return last(heartbeats, member);
     }
 
+    /** Returns when the voter's newest vote or heartbeat arrived. */
+    public Optional<Instant> lastSignOfLife(PublicKey member) {
+        return last(signsOfLife, member);
+    }
+
     /** Returns when the voter's newest vote first arrived. */
     public Optional<Instant> lastSeen(PublicKey member) {
         return last(votes, member);

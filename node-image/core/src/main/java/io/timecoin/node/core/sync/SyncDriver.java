@@ -6,7 +6,7 @@ import io.timecoin.node.certificate.commit.MembershipProof;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.chain.BlockRules;
-import io.timecoin.node.chain.EarlySlots;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.core.consensus.ConsensusDriver;
@@ -239,12 +239,12 @@ public final class SyncDriver {
     }
 
     /**
-     * Asks a peer for its height if the next block may have come before its slot. A node that has missed such a block
-     * neither votes nor finds it overdue until then.
+     * Asks a peer for its height if an extra block may have come. A node that has missed one neither votes nor finds it
+     * overdue until the slot.
      */
-    public void pollForEarlyBlock() {
-        Instant slot = chain.nextSlot();
-        if (slot.isAfter(step.now()) && EarlySlots.allows(finality.blockInterval(), slot, step.now())) {
+    public void pollForExtraBlock() {
+        if (chain.hasExtraBlocks()
+                && !Cooldown.isRunning(reached.at(), Schedule.EXTRA_BLOCK_GAP.plus(OVERDUE_AFTER), step.now())) {
             perform(sync.requestNextStatus());
         }
     }
@@ -346,12 +346,12 @@ public final class SyncDriver {
     }
 
     /**
-     * Whether a peer has proved a higher block, or one is due and a peer says that it has more or none has answered
+     * Whether a peer has proved a higher block, or one may exist and a peer says that it has more or none has answered
      * yet. A mirror signs nothing, so it need not mind such doubts.
      */
     public boolean mayLackBlocks(Instant now) {
         boolean isInDoubt = sync.hasClaimAboveHead() || !sync.hasAnyPeerResponded();
-        return !mirror && (sync.isBehind() || (isInDoubt && !chain.nextSlot().isAfter(now)));
+        return !mirror && (sync.isBehind() || (isInDoubt && !chain.nextTimestamp().isAfter(now)));
     }
 
     public boolean hasCaughtUp() {

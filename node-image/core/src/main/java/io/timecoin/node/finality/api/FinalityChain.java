@@ -1,8 +1,8 @@
 package io.timecoin.node.finality.api;
 
 import io.timecoin.node.certificate.finality.LockReport;
-import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -43,7 +43,7 @@ public interface FinalityChain {
         return firstSet();
     }
 
-    /** Returns the slot time of the latest block that settled. */
+    /** Returns the timestamp of the latest block that settled. */
     default Optional<Instant> lastSettle() {
         return Optional.empty();
     }
@@ -82,15 +82,27 @@ public interface FinalityChain {
     /** Returns the maximum bytes of payments in the next block, given how fast blocks are currently decided. */
     long blockBytes();
 
-    /** Returns when the next block is due. That is in the past while the chain is late, halted or catching up. */
+    /**
+     * Returns when the next scheduled block is due. That is in the past while the chain is late, halted or catching up.
+     */
     Instant nextSlot();
+
+    /** Returns the earliest timestamp that the next block can have. */
+    default Instant nextTimestamp() {
+        return nextSlot();
+    }
+
+    /** Whether the voters make blocks between the slots. */
+    default boolean hasExtraBlocks() {
+        return Schedule.hasExtraBlocks(rules().number(), blockInterval());
+    }
 
     /** Returns the time between two slots. */
     Duration blockInterval();
 
     /** Returns the earliest time at which the newest block can have been decided, because it may have come early. */
     default Instant headNotBefore() {
-        return nextSlot().minus(blockInterval()).minus(EarlySlots.lead(blockInterval()));
+        return nextSlot().minus(blockInterval()).minus(Schedule.maxLead(blockInterval()));
     }
 
     /** Returns what the rest of the node knows about its key. */

@@ -30,6 +30,12 @@ public interface FinalityStore {
      */
     long locksLostThrough();
 
+    /**
+     * Returns the latest slot that the key's head can have had before a repair, in seconds since 1970, while no height
+     * has replaced that bound; otherwise 0.
+     */
+    long lostHeadSlot();
+
     /** Returns the certificate of a transaction, which may already be in a block. */
     Optional<FinalityCertificate> certificate(Hash txid);
 

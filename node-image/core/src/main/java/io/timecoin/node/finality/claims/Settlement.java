@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.claims;
 
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.LockHorizon;
@@ -25,7 +26,7 @@ public final class Settlement {
 
     /**
      * When a closing block last answered a voter that had lost its locks, and how long its next request must wait. That
-     * begins with one block interval and doubles, so that a second accident heals at once, and a liar gains little.
+     * begins with the time of one block and doubles, so that a second accident heals at once, and a liar gains little.
      */
     private record Answer(Instant at, Duration pause) {}
 
@@ -87,9 +88,9 @@ public final class Settlement {
         return (hasWaited() && Cooldown.isRunning(frozenCoinAt, REQUEST_TTL, now)) || isUrgent(now);
     }
 
-    /** Slots decide this, so that voters with the same settings agree whatever their clocks say. */
+    /** Timestamps decide this, so that voters with the same settings agree whatever their clocks say. */
     private boolean hasWaited() {
-        return !chain.nextSlot().isBefore(notBefore());
+        return !chain.nextTimestamp().isBefore(notBefore());
     }
 
     /** A voter without its locks counts as a missing one, so it need not wait. */
@@ -116,7 +117,8 @@ public final class Settlement {
     void setChanged(Instant now) {
         for (PublicKey voter : lostLocks.keySet()) {
             Answer last = answered.get(voter);
-            Duration pause = last == null ? chain.blockInterval() : last.pause().multipliedBy(2);
+            Duration first = chain.hasExtraBlocks() ? Schedule.EXTRA_BLOCK_GAP : chain.blockInterval();
+            Duration pause = last == null ? first : last.pause().multipliedBy(2);
             answered.put(voter, new Answer(now, Collections.min(List.of(pause, longestPause()))));
         }
         lostLocks.clear();

@@ -6,6 +6,8 @@ import static io.timecoin.node.wire.codec.JsonField.optional;
 import static io.timecoin.node.wire.codec.JsonNumbers.U64;
 import static io.timecoin.node.wire.codec.JsonStructs.struct;
 import static io.timecoin.node.wire.codec.JsonTypes.HASH;
+import static io.timecoin.node.wire.codec.JsonTypes.MEMBER_KEY_HEX;
+import static io.timecoin.node.wire.codec.JsonTypes.SIGNATURE;
 import static io.timecoin.node.wire.codec.JsonTypes.list;
 import static io.timecoin.node.wire.codec.JsonVariants.unit;
 import static io.timecoin.node.wire.codec.JsonVariants.variant;
@@ -66,6 +68,13 @@ final class ExtensionJson {
                     field("outline", ConsensusJson.BLOCK_PROPOSAL, CompactProposal::outline),
                     field("txids", list(HASH, WireLimits.BLOCK_TRANSACTIONS), CompactProposal::txids));
 
+    private static final JsonType<ExtensionMessage.ExtraBlockRequest> BLOCK_REQUEST =
+            struct(
+                    ExtensionMessage.ExtraBlockRequest::new,
+                    field("voter", MEMBER_KEY_HEX, ExtensionMessage.ExtraBlockRequest::voter),
+                    field("height", U64, ExtensionMessage.ExtraBlockRequest::height),
+                    field("signature", SIGNATURE, ExtensionMessage.ExtraBlockRequest::signature));
+
     static final List<Variant<? extends Message>> KINDS =
             List.of(
                     unit(new GetGenesis()),
@@ -87,6 +96,7 @@ final class ExtensionJson {
                             list(CERTIFIED_BLOCK, WireLimits.BLOCKS),
                             CertifiedBlocks::new,
                             CertifiedBlocks::blocks),
+                    variant(ExtensionMessage.ExtraBlockRequest.class, BLOCK_REQUEST),
                     variant(GetBlockProposal.class, GET_BLOCK_PROPOSAL),
                     variant(CompactProposal.class, COMPACT_PROPOSAL));
 

@@ -3,6 +3,7 @@ package io.timecoin.node.core.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.RuleSet;
@@ -77,9 +78,11 @@ class BlockValidatorTest {
     @Test
     void aBlockOfRulesThatThisNodeHasNotAgreedToIsOpposed() {
         UnconnectedNode old = new UnconnectedNode(RuleSet.FIRST);
-        BlockValidator ofOld = new BlockValidator(old.chain, old.finality, old.rules, Slices.DEFAULT, old.step);
+        BlockValidator ofOld = new BlockValidator(old.chain, old.finality, old::judge, Slices.DEFAULT, old.step);
 
-        ofOld.add(old.chain.buildNext(new BlockTerms(RuleSet.SECOND), new BlockContent(List.of(), 0)));
+        ofOld.add(
+                old.chain.buildNext(
+                        BlockKind.SCHEDULED, new BlockTerms(RuleSet.SECOND), new BlockContent(List.of(), 0)));
 
         assertThat(verdicts(ofOld.takeResults())).hasExactlyElementsOfTypes(Validity.Opposed.class);
     }
@@ -102,12 +105,14 @@ class BlockValidatorTest {
     }
 
     private BlockValidator validator(Slices slices) {
-        return new BlockValidator(node.chain, node.finality, node.rules, slices, node.step);
+        return new BlockValidator(node.chain, node.finality, node::judge, slices, node.step);
     }
 
     private Block block(List<Transaction> content) {
         return node.chain.buildNext(
-                new BlockTerms(node.chain.rules()), new BlockContent(content, content.size() * Fees.MINIMUM));
+                BlockKind.SCHEDULED,
+                new BlockTerms(node.chain.rules()),
+                new BlockContent(content, content.size() * Fees.MINIMUM));
     }
 
     private static List<Validity> verdicts(List<ConsensusEvent> events) {

@@ -8,6 +8,7 @@ import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.RuleSet;
@@ -24,6 +25,7 @@ import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.step.Slices;
 import io.timecoin.node.wire.FinalityMessage;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how a voter proposes and judges closing blocks, and which claims it takes from a peer. */
 class ClosingBlockTest {
-    private static final BlockTerms SETTLE = BlockTerms.settling(RuleSet.FOURTH);
+    private static final BlockTerms SETTLE = BlockTerms.settling(RuleSet.NEWEST);
     private static final Write PAUSE = new Write.Pause(new ClosingPause(1, 1));
 
     private UnconnectedNode node = new UnconnectedNode(KeyState.caughtUp(true));
@@ -67,33 +69,22 @@ class ClosingBlockTest {
     }
 
     @Test
-    void aSlotThatOpenedEarlyHasNoClosingBlock() {
-        requestSettle();
-        node.step.begin(node.chain.nextSlot().minusSeconds(1));
-        node.rules.openedEarly();
-
-        assertThat(verdict(SETTLE)).isInstanceOf(Validity.Opposed.class);
-        assertThat(BlockTerms.closes(node.rules.buildNext(0))).isFalse();
-        assertThat(node.step.end()).doesNotContain(PAUSE);
-    }
-
-    @Test
     void aLeaderSettlesOnRequestInTheFirstThreeRoundsWithItsNewestPayments() {
         node.approve(payment, 4, 5, 6);
-        assertThat(BlockTerms.closes(node.rules.buildNext(0))).isFalse();
+        assertThat(BlockTerms.closes(propose(0))).isFalse();
 
         requestSettle();
 
-        assertThat(IntStream.range(0, 4).mapToObj(node.rules::buildNext).map(block -> BlockTerms.closes(block)))
+        assertThat(IntStream.range(0, 4).mapToObj(this::propose).map(block -> BlockTerms.closes(block)))
                 .containsExactly(true, true, true, false);
-        assertThat(node.rules.buildNext(1).transactions()).contains(payment);
+        assertThat(propose(1).transactions()).contains(payment);
     }
 
     @Test
     void aLeaderRepeatsTheMotionForWhichItHasPaused() {
         verdict(SETTLE);
 
-        assertThat(BlockTerms.of(node.rules.buildNext(1))).contains(SETTLE);
+        assertThat(BlockTerms.of(propose(1))).contains(SETTLE);
     }
 
     @Test
@@ -130,7 +121,7 @@ class ClosingBlockTest {
     @Test
     void approvalsOfTwoSetsMakeNoCertificateBeforeFinalityHasSeenTheBlock() {
         node.approve(payment, 4, 5);
-        Block closing = node.chain.buildNext(SETTLE, new BlockContent(List.of(), 0));
+        Block closing = node.chain.buildNext(BlockKind.SCHEDULED, SETTLE, new BlockContent(List.of(), 0));
         Hash utxo = node.chain.digestsAfter(List.of(closing)).orElseThrow().getFirst();
         CertifiedBlock decided =
                 new CertifiedBlock(closing, new CommitCertificate(1, 0, closing.hash(), utxo, List.of()));
@@ -139,6 +130,10 @@ class ClosingBlockTest {
         node.receive(FinalityWire.toWire(node.approval(payment, 2, 6)));
 
         assertThat(node.finality.state().isCertified(payment.txid())).isFalse();
+    }
+
+    private Block propose(int round) {
+        return node.rules.buildNext(round, BlockKind.SCHEDULED, Duration.ZERO);
     }
 
     private void show(long set, Function<Integer, ApprovalBatch> signed, Integer... voters) {
@@ -154,8 +149,11 @@ class ClosingBlockTest {
     }
 
     private Validity verdict(BlockTerms terms, Transaction... content) {
-        BlockValidator validator = new BlockValidator(node.chain, node.finality, node.rules, Slices.DEFAULT, node.step);
-        validator.add(node.chain.buildNext(terms, new BlockContent(List.of(content), content.length * Fees.MINIMUM)));
+        BlockValidator validator =
+                new BlockValidator(node.chain, node.finality, node::judge, Slices.DEFAULT, node.step);
+        validator.add(
+                node.chain.buildNext(
+                        BlockKind.SCHEDULED, terms, new BlockContent(List.of(content), content.length * Fees.MINIMUM)));
         return ((ConsensusEvent.BlockChecked) validator.takeResults().getFirst()).validity();
     }
 }

@@ -59,7 +59,7 @@ class DoubleSignProtectionTest {
     private final PublicKey voter = genesis.memberSet().keys().first();
     private final PublicKey other = genesis.memberSet().keys().last();
     private final PublicKey standby = new StubSignatures().signer("standby").publicKey();
-    private Instant now = genesis.slotTime(HEAD);
+    private Instant now = genesis.schedule().slot(HEAD);
     private long lowest = 1;
     private RuleSet inForce = RuleSet.NEWEST;
     private final MemoryFinalityStore disk = new MemoryFinalityStore();
@@ -340,7 +340,7 @@ class DoubleSignProtectionTest {
 
     @Test
     void aStandbyCannotRuleOutASeatWhileAHigherBlockMayExist() {
-        now = genesis.slotTime(HEAD + 1);
+        now = genesis.schedule().slot(HEAD + 1);
         DoubleSignProtection guard = start(standby, other, Optional.empty());
 
         guard.followsWithoutSeat(false);
@@ -352,7 +352,7 @@ class DoubleSignProtectionTest {
 
     @Test
     void aClockThatIsBehindTheChainProvesNothing() {
-        now = genesis.slotTime(1);
+        now = genesis.schedule().slot(1);
         DoubleSignProtection guard = start(standby, other, Optional.empty());
 
         guard.followsWithoutSeat(false);
@@ -470,8 +470,12 @@ class DoubleSignProtectionTest {
         assertThat(guard.needsQuorum()).isTrue();
     }
 
+    private long slot(long number) {
+        return genesis.schedule().slot(number).getEpochSecond();
+    }
+
     private Block block(long height, BlockTerms terms) {
-        ChainState below = new ChainState(height - 1, BLOCK, 0, UtxoAccumulator.EMPTY);
+        ChainState below = new ChainState(height - 1, BLOCK, slot(height - 1), UtxoAccumulator.EMPTY);
         return BlockBuilder.next(genesis, below, Membership.genesis(genesis.memberSet()), terms, List.of(), 0);
     }
 
@@ -486,14 +490,19 @@ class DoubleSignProtectionTest {
                                         new CertifiedBlock(
                                                 new Block(
                                                         new BlockHeader(
-                                                                inForce.number(), height, Hash.ZERO, Hash.ZERO, 0, 0),
+                                                                inForce.number(),
+                                                                height,
+                                                                Hash.ZERO,
+                                                                Hash.ZERO,
+                                                                slot(height),
+                                                                0),
                                                         List.of(),
                                                         List.of()),
                                                 certificate(height, ROUND, height == HEAD ? signedHead : third)))
                                 .filter(_ -> height >= lowest);
         StoredChain found =
                 new StoredChain(
-                        new ChainState(HEAD, BLOCK, 0, UtxoAccumulator.EMPTY),
+                        new ChainState(HEAD, BLOCK, slot(HEAD), UtxoAccumulator.EMPTY),
                         Membership.genesis(genesis.memberSet()),
                         record,
                         1,
@@ -509,7 +518,7 @@ class DoubleSignProtectionTest {
         step.begin(now);
         StubSignatures keys = new StubSignatures();
         NodeSettings settings = UnconnectedNode.settings(genesis, keys.signer("node"));
-        return new DoubleSignProtection(genesis, new LocalChain(settings, keys, found, step), key, found, step);
+        return new DoubleSignProtection(new LocalChain(settings, keys, found, step), key, found, step);
     }
 
     private static CommitCertificate certificate(long height, int round, PublicKey signer) {

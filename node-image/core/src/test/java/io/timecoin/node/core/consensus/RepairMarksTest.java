@@ -18,25 +18,26 @@ class RepairMarksTest {
     private static final Hash CHAIN = Sha256.hash(Bytes.utf8("chain"));
     private static final Hash HASH = Sha256.hash(Bytes.utf8("head"));
     private static final Head HEAD = new Head.At(50, HASH);
-    private static final long DUE = 100;
-    private static final RepairMarks RUNNING = new RepairMarks(0, 0, 3, 0, Optional.empty());
+    private static final long SLOT = 1_800_000_000;
+    private static final Abstention.Due DUE = new Abstention.Due(SLOT, 100);
+    private static final RepairMarks RUNNING = new RepairMarks(0, 0, 0, 3, 0, Optional.empty());
 
     @Test
     void aSoundStoreMakesItsKeyWaitOnlyForTheOldHead() {
         assertThat(repair(RUNNING, HEAD, Loss.NOTHING))
-                .isEqualTo(new RepairMarks(49, 0, 3, 3, Optional.of(new RepairedStore(50, HASH, 3, true))));
+                .isEqualTo(new RepairMarks(49, 0, 0, 3, 3, Optional.of(new RepairedStore(50, HASH, 3, true))));
     }
 
     @Test
     void lostReportsCostOnlyTheKeptHandover() {
         assertThat(repair(RUNNING, HEAD, Loss.REPORTED_PAYMENTS))
-                .isEqualTo(new RepairMarks(49, 0, 3, 3, Optional.of(new RepairedStore(50, HASH, 0, false))));
+                .isEqualTo(new RepairMarks(49, 0, 0, 3, 3, Optional.of(new RepairedStore(50, HASH, 0, false))));
     }
 
     @Test
     void anUnreadableHeadLetsTheClockSetTheWaitAndLosesNoLocks() {
         assertThat(repair(RUNNING, new Head.Unreadable(), Loss.NOTHING))
-                .isEqualTo(new RepairMarks(118, 0, 0, 3, Optional.of(new RepairedStore(0, CHAIN, 0, false))));
+                .isEqualTo(new RepairMarks(118, 0, SLOT, 0, 3, Optional.of(new RepairedStore(0, CHAIN, 0, false))));
     }
 
     @ParameterizedTest(name = "signed at {0}, {1} is due")
@@ -44,33 +45,35 @@ class RepairMarksTest {
     void forgottenVotesCountAsLostUpToTheGreatestKnownHeight(long signed, long due, long known) {
         ReplacedStore old = new ReplacedStore(HEAD, 3, 0, signed, Loss.SIGNING_STATE);
 
-        assertThat(RUNNING.afterRepair(old, CHAIN, due))
+        assertThat(RUNNING.afterRepair(old, CHAIN, new Abstention.Due(SLOT, due)))
                 .isEqualTo(
                         new RepairMarks(
-                                known + 18, known + 2, 0, 0, Optional.of(new RepairedStore(50, HASH, 0, false))));
+                                known + 18, known + 2, SLOT, 0, 0, Optional.of(new RepairedStore(50, HASH, 0, false))));
     }
 
     @Test
     void aStoreThatMayHaveFollowedADroppedBranchHasLostItsLocks() {
-        RepairMarks belowTheRewindBlock = new RepairMarks(59, 0, 0, 1_000, Optional.empty());
+        RepairMarks belowTheRewindBlock = new RepairMarks(59, 0, 0, 0, 1_000, Optional.empty());
 
         assertThat(repair(belowTheRewindBlock, HEAD, Loss.NOTHING))
-                .isEqualTo(new RepairMarks(118, 102, 0, 1_000, Optional.of(new RepairedStore(50, HASH, 0, false))));
+                .isEqualTo(
+                        new RepairMarks(118, 102, SLOT, 0, 1_000, Optional.of(new RepairedStore(50, HASH, 0, false))));
     }
 
     @Test
     void aFurtherRepairShortensNeitherTheWaitNorALoss() {
-        RepairMarks waiting = new RepairMarks(500, 400, 0, 3, Optional.of(new RepairedStore(60, HASH, 3, true)));
+        RepairMarks waiting =
+                new RepairMarks(500, 400, SLOT + 1, 0, 3, Optional.of(new RepairedStore(60, HASH, 3, true)));
 
         assertThat(repair(waiting, new Head.Empty(), Loss.NOTHING)).isEqualTo(waiting);
         assertThat(repair(waiting, HEAD, Loss.SIGNING_STATE))
-                .extracting(RepairMarks::abstainsThrough, RepairMarks::locksLostThrough)
-                .containsExactly(500L, 400L);
+                .extracting(RepairMarks::abstainsThrough, RepairMarks::locksLostThrough, RepairMarks::lostHeadSlot)
+                .containsExactly(500L, 400L, SLOT + 1);
     }
 
     @Test
     void theHeadAndTheLossOfAnotherChainAreDropped() {
-        RepairMarks foreign = new RepairMarks(0, 400, 0, 3, Optional.of(new RepairedStore(60, HASH, 3, true)));
+        RepairMarks foreign = new RepairMarks(0, 400, 0, 0, 3, Optional.of(new RepairedStore(60, HASH, 3, true)));
 
         assertThat(repair(foreign, new Head.OfAnotherChain(), Loss.NOTHING)).isEqualTo(RepairMarks.NONE);
     }

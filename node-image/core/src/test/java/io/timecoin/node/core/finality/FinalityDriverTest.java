@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.RuleSet;
@@ -215,7 +216,10 @@ class FinalityDriverTest {
         node.approve(payment);
 
         node.finality.committed(
-                node.chain.buildNext(new BlockTerms(RuleSet.NEWEST), new BlockContent(List.of(payment), Fees.MINIMUM)));
+                node.chain.buildNext(
+                        BlockKind.SCHEDULED,
+                        new BlockTerms(RuleSet.NEWEST),
+                        new BlockContent(List.of(payment), Fees.MINIMUM)));
 
         assertThat(finality.size().transactions()).isZero();
     }

@@ -153,7 +153,7 @@ record NodeQueries(
 
     @Override
     public Optional<String> openSlot(long height) throws InterruptedException {
-        Optional<String> refusal = query(() -> core.refusalOfSlot(height, clock.now()));
+        Optional<String> refusal = query(() -> core.refusalOfSlot(height));
         if (refusal.isEmpty()) {
             inbox.add(new NodeEvent.SlotRequested(height));
         }

@@ -48,7 +48,7 @@ public final class StoreCodec {
         return exactly(encoded, FORMAT_LENGTH).order(ByteOrder.LITTLE_ENDIAN).getInt();
     }
 
-    /** Encodes height, hash, timestamp and accumulator. */
+    /** Encodes height, hash, timestamp and accumulator. The carried fees have a row of their own. */
     public static Bytes ofHead(ChainState head) {
         return new BincodeWriter()
                 .u64(head.height())

@@ -210,7 +210,7 @@ final class ChainCheck {
             throw refusal(head.height(), "its membership does not match its blocks", followsGap);
         }
         UtxoAccumulator outputs = checkOutputs();
-        if (!head.equals(new ChainState(newest.height(), newest.hash(), newest.timestamp(), outputs))) {
+        if (!head.equals(ChainState.at(newest, verifier.genesis().schedule(), outputs))) {
             throw copy.corrupt("the head and its block differ");
         }
         if (!undo.holds(outputs)) {

@@ -101,6 +101,6 @@ class GcSchedulerTest {
     }
 
     private void emptyBlock() {
-        gcScheduler.onReport(new NodeReport.BlockCommitted(1, Hash.ZERO, 0, 3, Duration.ZERO, false));
+        gcScheduler.onReport(new NodeReport.BlockCommitted(1, Hash.ZERO, 0, 3, Duration.ZERO, false, false));
     }
 }

@@ -4,6 +4,7 @@ import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.Branch;
@@ -107,8 +108,7 @@ public final class MembershipProof {
         if (recoveries.stream().anyMatch(id -> id.certifies(genesis.hash(), certificate, signatures))) {
             return Optional.empty();
         }
-        // Only the choice of a leader needs the parent's hash.
-        HeightContext context = new HeightContext(branch.votingId(genesis.hash(), height), height, Hash.ZERO, voters);
+        HeightContext context = HeightContext.ofCertificate(branch.votingId(genesis.hash(), height), height, voters);
         return switch (new ConsensusVerifier(context, signatures).verify(certificate)) {
             case Verification.Ok<Verified<CommitCertificate>> _ -> Optional.empty();
             case Verification.Refused<Verified<CommitCertificate>>(_, String sentence) -> Optional.of(sentence);
@@ -126,6 +126,11 @@ public final class MembershipProof {
     }
 
     private Optional<String> faultOfRewards(CertifiedBlock block, Membership deciding) {
+        if (block.block().isExtra()
+                && RuleSet.of(block.block().header()).filter(RuleSet::allowsExtraBlocks).isPresent()) {
+            // It pays nobody, and its commitment names the masternodes.
+            return Optional.empty();
+        }
         long total = block.block().header().blockReward();
         return BlockBuilder.rewards(total, deciding.rewarded(genesis.admission()))
                         .equals(block.block().masternodeRewards())

@@ -3,6 +3,7 @@ package io.timecoin.node.certificate.recovery;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
@@ -151,25 +152,36 @@ final class RecoveryPlanner {
         }
         Sha256.Running digest = new Sha256.Running().add(DOMAIN);
         statements.forEach(statement -> digest.add(Sha256.hash(statement.toBytes()).bytes()));
-        long timestamp = timestampAfter(below);
-        // A block does not depend on the UTXO set below it.
-        ChainState tip = new ChainState(below.height(), below.hash(), below.timestamp(), UtxoAccumulator.EMPTY);
-        return BlockBuilder.next(
-                genesis,
-                tip,
-                before,
-                new BlockTerms(rulesAfter(below)),
-                List.of(new RecoveryMark(digest.end(), seated).transaction(timestamp)),
-                0);
+        try {
+            requirePossible(below);
+            // A block does not depend on the UTXO set below it.
+            ChainState tip = ChainState.at(below, genesis.schedule(), UtxoAccumulator.EMPTY);
+            BlockKind kind = genesis.schedule().soonestAfter(tip.time(), rulesAfter(below));
+            long timestamp = genesis.schedule().timestampAfter(tip.time(), kind).getEpochSecond();
+            return BlockBuilder.next(
+                    genesis,
+                    tip,
+                    before,
+                    kind,
+                    new BlockTerms(rulesAfter(below)),
+                    List.of(new RecoveryMark(digest.end(), seated).transaction(timestamp)),
+                    0);
+        } catch (ArithmeticException | DateTimeException _) {
+            throw impossible(below);
+        }
     }
 
-    /** A statement does not prove its head, so a faulty survivor can name any height. */
-    private long timestampAfter(BlockHeader below) {
-        try {
-            return genesis.slotTime(Math.incrementExact(below.height())).getEpochSecond();
-        } catch (ArithmeticException | DateTimeException _) {
-            throw new RecoveryRefused("a statement names the impossible height " + below.height());
+    /** A statement does not prove its head, so a faulty survivor can name any. Each block is later than its parent. */
+    private void requirePossible(BlockHeader head) {
+        if (head.height() > Math.subtractExact(head.timestamp(), genesis.genesisTime()) || head.blockReward() < 0) {
+            throw impossible(head);
         }
+    }
+
+    private static RecoveryRefused impossible(BlockHeader head) {
+        return new RecoveryRefused(
+                "a statement names the impossible height %d, timestamp %d or reward %d"
+                        .formatted(head.height(), head.timestamp(), head.blockReward()));
     }
 
     /** A survivor that has completed a handover holds the locks of all earlier sets, so those need no survivors. */
