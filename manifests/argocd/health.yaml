@@ -26,7 +26,8 @@ data:
     end
     if holds("Reconciling") then
       local reason = conditions.Reconciling.reason
-      if status.phase == "Paused" or reason == "OutsideWindow" or reason == "AwaitingPromotion" then
+      if status.phase == "Paused" or reason == "OutsideWindow" or reason == "AwaitingPromotion"
+        or reason == "CheckInconclusive" then
         return health("Suspended", "Reconciling")
       end
       return health("Progressing", "Reconciling")

@@ -35,6 +35,9 @@ nameReference:
       - {group: time-coin.io, kind: TimeNetwork, path: spec/masternodes/serviceAccountName}
       - {group: time-coin.io, kind: TimeNetwork, path: spec/backup/objectStore/serviceAccountName}
       - {group: time-coin.io, kind: TimeNetwork, path: spec/restore/objectStore/serviceAccountName}
+  - kind: CronJob
+    fieldSpecs:
+      - {group: time-coin.io, kind: TimeNetwork, path: spec/rollout/gates/job/cronJob}
   - kind: PriorityClass
     fieldSpecs:
       - {group: time-coin.io, kind: TimeNetwork, path: spec/masternodes/priorityClassName}

@@ -351,7 +351,7 @@ class ConsoleTest {
         JsonNode page = RawHttp.request(console, "GET /rollout", LOCAL).json();
 
         assertThat(page.path("gates").findValuesAsText("holds"))
-                .containsExactly("true", "false", "false", "false", "false", "false", "false", "true");
+                .containsExactly("true", "false", "false", "false", "false", "false", "false", "false", "true");
         assertThat(page.at("/gates/2/waitsFor").asText()).isEqualTo("gold-01 is not ready");
         assertThat(page.path("masternodes").findValuesAsText("state")).containsExactly("to come", "in work", "to come");
         assertThat(page.at("/masternodes/1/waitingFor").asText()).contains("gold-01 is not ready");

@@ -12,6 +12,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
 import io.timecoin.crds.v1alpha1.TimeSpan;
+import org.jspecify.annotations.Nullable;
 
 /** Configures the health checks that must pass after each wave, and for the whole network at the end. */
 @ApiBlock
@@ -34,7 +35,10 @@ public record GatesSpec(
                 @Pattern(TimeSpan.PATTERN)
                 TimeSpan interval,
         @JsonPropertyDescription("Number of consecutive samples that must pass.") @Default("3") @Min(1) @Max(100)
-                Integer samples) {
+                Integer samples,
+        @JsonPropertyDescription(
+                        "Your own check: a Job that runs after the first wave and its soak, and at the end. Exit code 0 passes, 1 fails the rollout, and anything else holds it. Rollbacks, returns to an earlier image, cures and local networks skip it.")
+                @Nullable JobGateSpec job) {
 
     /** The value used when the field is omitted. */
     public static final GatesSpec DEFAULT = Defaults.of(GatesSpec.class);

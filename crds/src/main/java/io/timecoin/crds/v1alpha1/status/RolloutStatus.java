@@ -92,7 +92,13 @@ public record RolloutStatus(
                 List<RebuildStatus> rebuilds,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. True if a voter had failed on the stable revision when the rollout began.")
-                @Nullable Boolean stableHadFailed) {
+                @Nullable Boolean stableHadFailed,
+        @JsonPropertyDescription("The latest run of the check that rollout.gates.job names.")
+                @Nullable CheckJobStatus job,
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. What each pool has served to clients on the stable revision.")
+                List<ServedClients> clients) {
+
     public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
         requireNonNull(image, "status.rollout.image");
@@ -106,6 +112,7 @@ public record RolloutStatus(
         awaitedMasternodes = awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
         lostMasternodes = lostMasternodes == null ? List.of() : List.copyOf(lostMasternodes);
         rebuilds = rebuilds == null ? List.of() : List.copyOf(rebuilds);
+        clients = clients == null ? List.of() : List.copyOf(clients);
     }
 
     /** Returns a builder for a new rollout. */
@@ -150,7 +157,9 @@ public record RolloutStatus(
                 .proof(proof)
                 .timers(timers)
                 .rebuilds(rebuilds)
-                .stableHadFailed(stableHadFailed);
+                .stableHadFailed(stableHadFailed)
+                .job(job)
+                .clients(clients);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -194,6 +203,8 @@ public record RolloutStatus(
         private @Nullable RolloutTimers timers;
         private List<RebuildStatus> rebuilds = List.of();
         private @Nullable Boolean stableHadFailed;
+        private @Nullable CheckJobStatus job;
+        private List<ServedClients> clients = List.of();
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -382,6 +393,16 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder job(@Nullable CheckJobStatus job) {
+            this.job = job;
+            return this;
+        }
+
+        public Builder clients(List<ServedClients> clients) {
+            this.clients = clients;
+            return this;
+        }
+
         public RolloutStatus build() {
             return new RolloutStatus(
                     revision,
@@ -422,7 +443,9 @@ public record RolloutStatus(
                     proof,
                     timers,
                     rebuilds,
-                    stableHadFailed);
+                    stableHadFailed,
+                    job,
+                    clients);
         }
     }
 }

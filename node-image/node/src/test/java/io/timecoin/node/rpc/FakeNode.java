@@ -78,7 +78,8 @@ public final class FakeNode implements NodeQuery {
             "startedAt":"2026-11-20T10:00:00Z","uptimeSeconds":12.5,"synced":true,"halted":null,\
             "clockOffsetMillis":3,\
             "readiness":{"ready":true,"reason":"caught up with its peers","code":"Ready","abstention":null},\
-            "payments":{"approves":true,"reason":"approves payments","probes":true,"code":"Approves"},\
+            "payments":{"approves":true,"reason":"approves payments","probes":true,"code":"Approves",\
+            "flow":{"finalAt":["2026-11-20T10:00:09Z"],"pendingSince":null,"heldBackAt":"2026-11-20T10:00:01Z"}},\
             "sync":{"state":"Fetching","target":500,"blocksPerSecond":250.0,\
             "secondsLeft":2.0,"backfillLeft":0},\
             "chain":{"genesisHash":"%3$s","height":0,"headHash":"%3$s",\
@@ -86,11 +87,11 @@ public final class FakeNode implements NodeQuery {
             "recent":[{"height":0,"hash":"%3$s","utxo":"00ff"}]},\
             "consensus":{"activeMasternodes":1,"totalMasternodes":2,"quorum":2,"height":1,\
             "round":0,"step":"Propose","leader":"%2$s",\
-            "members":[{"nodeId":"%1$s","name":"gold-0","active":true,"lastSignedHeight":0,\
+            "members":[{"nodeId":"%1$s","name":"gold-0","active":true,"lastSignedHeight":0,"lastLedHeight":0,\
             "lastHeartbeat":"2026-11-20T10:00:10Z","lastApproval":"2026-11-20T10:00:09Z",\
-            "lastProbe":"2026-11-20T10:00:02Z"},\
-            {"nodeId":"%2$s","name":"free-0","active":false,"lastSignedHeight":0,\
-            "lastHeartbeat":null,"lastApproval":null,"lastProbe":null}],\
+            "lastProbe":"2026-11-20T10:00:02Z","lastClaim":"2026-11-20T10:00:08Z"},\
+            {"nodeId":"%2$s","name":"free-0","active":false,"lastSignedHeight":0,"lastLedHeight":0,\
+            "lastHeartbeat":null,"lastApproval":null,"lastProbe":null,"lastClaim":null}],\
             "tiers":[{"tier":"Gold","masternodes":1,"active":1,"uptime":0.5,"witnesses":1.0,\
             "belowUptime":1}]},\
             "handshakes":{"begun":3,"completed":2,"failed":1,"refused":4,"duplicates":5,"failedWithStrangers":1},\

@@ -125,6 +125,38 @@ public record NodeStatus(
                 EarlyBlocks.UNTOLD);
     }
 
+    /** Returns a copy with another start, for planning and simulating rollouts. */
+    public NodeStatus withStartedAt(Instant other) {
+        return new NodeStatus(
+                version,
+                commit,
+                network,
+                protocolVersion,
+                nodeId,
+                name,
+                tier,
+                other,
+                uptimeSeconds,
+                synced,
+                halted,
+                clockOffsetMillis,
+                readiness,
+                payments,
+                sync,
+                chain,
+                consensus,
+                handshakes,
+                connectionsLost,
+                peers,
+                flappingPeers,
+                waitingToStop,
+                rules,
+                seats,
+                join,
+                disk,
+                earlyBlocks);
+    }
+
     /** Returns a copy with other seats, for planning and simulating rollouts. */
     public NodeStatus withSeats(Seats other) {
         return new NodeStatus(
@@ -310,8 +342,10 @@ public record NodeStatus(
      * @param reason the node's current activity or why it does not approve; a sentence fragment about the node
      * @param probes whether its release approves the probe, on connecting and with each heartbeat
      * @param code the reason for programs, which must not read the sentence
+     * @param flow what it has seen of real payments; empty for a release before 1.8.0
      */
-    public record Payments(boolean approves, String reason, boolean probes, Payments.Code code) {
+    public record Payments(
+            boolean approves, String reason, boolean probes, Payments.Code code, Optional<PaymentFlow> flow) {
         /** A node that does not report it is assumed to approve. */
         public static final Payments UNTOLD = new Payments(true, "", false, Payments.Code.APPROVES);
 
@@ -340,6 +374,16 @@ public record NodeStatus(
 
         public Payments {
             code = requireNonNullElseGet(code, () -> EarlierReasons.ofPayments(approves, reason));
+        }
+
+        /** Creates a report that says nothing about real payments. */
+        public Payments(boolean approves, String reason, boolean probes, Payments.Code code) {
+            this(approves, reason, probes, code, Optional.empty());
+        }
+
+        /** Returns a copy with what the node has seen of real payments. */
+        public Payments withFlow(PaymentFlow seen) {
+            return new Payments(approves, reason, probes, code, Optional.of(seen));
         }
 
         /**
@@ -480,6 +524,8 @@ public record NodeStatus(
      * @param lastHeartbeat when the member was last seen to sign anything
      * @param lastApproval when the member was last seen to approve payments
      * @param lastProbe when the member was last seen to approve the probe
+     * @param lastClaim when the member was last seen to claim a payment. Unlike an approval, a claim is not repeated
+     *     once its payment is final
      */
     public record MemberActivity(
             String nodeId,
@@ -489,7 +535,31 @@ public record NodeStatus(
             long lastLedHeight,
             Optional<Instant> lastHeartbeat,
             Optional<Instant> lastApproval,
-            Optional<Instant> lastProbe) {
+            Optional<Instant> lastProbe,
+            Optional<Instant> lastClaim) {
+
+        /** Creates the activity of a member that was not seen to claim a payment. */
+        public MemberActivity(
+                String nodeId,
+                String name,
+                boolean active,
+                long lastSignedHeight,
+                long lastLedHeight,
+                Optional<Instant> lastHeartbeat,
+                Optional<Instant> lastApproval,
+                Optional<Instant> lastProbe) {
+            this(
+                    nodeId,
+                    name,
+                    active,
+                    lastSignedHeight,
+                    lastLedHeight,
+                    lastHeartbeat,
+                    lastApproval,
+                    lastProbe,
+                    Optional.empty());
+        }
+
         /** Returns the activity of a member of which only the height of its last signature is known. */
         public static MemberActivity signedAt(String nodeId, String name, long lastSignedHeight) {
             return new MemberActivity(

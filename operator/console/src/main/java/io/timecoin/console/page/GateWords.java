@@ -102,6 +102,7 @@ final class GateWords {
             case MEMBERSHIP -> "all masternodes to see each other as active";
             case BLOCKS -> "new blocks that its masternodes have signed";
             case PAYMENTS -> "its masternodes to approve payments";
+            case CLIENTS -> "its masternodes to serve their clients";
             case AGREEMENT -> "all masternodes to have the same blocks";
         };
     }

@@ -37,6 +37,7 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
                 .then(StableFaults::cure)
                 .then(Proofs::update)
                 .then(Rebuilds::update)
+                .then(ClientBaseline::record)
                 .then(HaltedUpgrade::evaluate)
                 .then(RevisionFaults::find);
     }

@@ -47,6 +47,7 @@ final class FinalGate {
             return back.context().phase() instanceof RolloutPhase.InWaves ? back.to(new Move.NextWave()) : back;
         }
         return GateChecks.sample(context, gates(context))
+                .then(CheckJob::atEnd)
                 .then(passed ->
                         passed.isRollback()
                                 ? RestartRequests.afterRollback(passed).then(RolloutEnd::rolledBack)

@@ -81,7 +81,8 @@ final class GateChecks {
                 seenAt,
                 Optional.ofNullable(proof.firstBlock()).filter(_ -> context.current().missedSlots() == 0),
                 context.stable().isPresent() && !proof.paymentsWereStopped(),
-                context.stable().filter(stable -> stable.image().equals(context.target().image())).isEmpty());
+                context.stable().filter(stable -> stable.image().equals(context.target().image())).isEmpty(),
+                ClientBaseline.demands(context));
     }
 
     /** Names the masternodes that match and that the gates check, unless they are excused. */

@@ -19,11 +19,12 @@ public record GateDemands(
         Map<String, Long> seenAt,
         Optional<Long> firstBlock,
         boolean approvals,
-        boolean supportedRelease) {
+        boolean supportedRelease,
+        ClientDemands clients) {
 
     /** Returns the demands of gates for which only the spec counts. */
     public static GateDemands none(Map<String, Long> seenAt) {
-        return new GateDemands(Set.of(), seenAt, Optional.empty(), false, false);
+        return new GateDemands(Set.of(), seenAt, Optional.empty(), false, false, ClientDemands.NONE);
     }
 
     public GateDemands {

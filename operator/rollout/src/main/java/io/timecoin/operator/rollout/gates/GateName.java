@@ -19,6 +19,9 @@ public enum GateName {
     BLOCKS("blocks", true),
     /** The upgraded masternodes approve payments. */
     PAYMENTS("payments", true),
+
+    /** The upgraded masternodes still serve their clients. */
+    CLIENTS("clients", true),
     /** The masternodes have not forked. */
     AGREEMENT("agreement", false);
 
@@ -36,8 +39,8 @@ public enum GateName {
     }
 
     /**
-     * Whether the gate measures over its own period. Such a gate must pass only at the last sample, and the others at
-     * each consecutive sample, so that the samples and the period overlap.
+     * Whether the gate measures over its own period, or needs only one good answer. Such a gate must pass only at the
+     * last sample, and the others at each consecutive sample, so that the samples and the period overlap.
      */
     public boolean measuresPeriod() {
         return lasting;

@@ -85,6 +85,7 @@ public final class Gates {
             case MEMBERSHIP -> new MembershipGate();
             case BLOCKS -> new BlocksGate();
             case PAYMENTS -> new PaymentsGate();
+            case CLIENTS -> new ClientsGate();
             case AGREEMENT -> new AgreementGate();
         };
     }

@@ -5,13 +5,14 @@ import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.ObservedApprovals;
+import io.timecoin.operator.rollout.network.ObservedPayments;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Instant;
 
 /**
  * Checks that each restarted voter approves payments: another masternode must have verified one of its approvals since
  * it started. On an idle chain, that approval is the probe, a dummy approval that every voter sends regularly
- * (finality.md, The approval probe).
+ * (finality.md, The approval probe). While real payments flow, it must be seen to vote for them.
  */
 final class PaymentsGate implements Gate {
 
@@ -34,11 +35,31 @@ final class PaymentsGate implements Gate {
                     "no other masternode saw %s approve the probe for %s"
                             .formatted(masternode.name(), MessageText.of(ObservedApprovals.PROBE_TIMEOUT)));
         }
+        Verdict real = checkRealPayments(context, masternode, status);
+        if (!(real instanceof Verdict.Pass)) {
+            return real;
+        }
         Instant start = masternode.instance().map(Instance::startedAt).orElse(context.now());
         return status.payments().probes() && !context.network().approvals().hasApprovedSince(status.nodeId(), start)
                 ? Verdict.fail(
                         "no other masternode saw %s approve the probe since its start".formatted(masternode.name()))
                 : Verdict.pass();
+    }
+
+    /** Payments that were stopped before the rollout say nothing about it. */
+    private static Verdict checkRealPayments(GateContext context, Masternode masternode, NodeStatus status) {
+        ObservedPayments payments = context.network().payments();
+        if (!context.demands().approvals()) {
+            return Verdict.pass();
+        }
+        return payments.faultOf(status)
+                .map(fault -> Verdict.failPermanently(masternode.name() + " " + fault))
+                .orElseGet(() ->
+                        payments.isInDoubt(status)
+                                ? Verdict.fail(
+                                        "no other masternode saw %s vote for the latest payments"
+                                                .formatted(masternode.name()))
+                                : Verdict.pass());
     }
 
     /**

@@ -39,6 +39,7 @@ public final class Network {
     private final MasternodeConnections connections;
     private final SigningActivity activity;
     private final ObservedApprovals approvals;
+    private final ObservedPayments payments;
     private final String genesis;
     private final long chainAnswers;
     private final Optional<NodeStatus> head;
@@ -84,6 +85,8 @@ public final class Network {
         approvals = new ObservedApprovals(answers.values());
         quorum = new Quorum(countMembers(known.map(ChainStatus::members).orElse(0)));
         masternodes.forEach((name, masternode) -> livenessByName.put(name, classify(masternode)));
+        payments =
+                new ObservedPayments(answers.values(), statuses(this::isVoter).toList(), liveExternalVoters(), quorum);
     }
 
     /** Builds the view for a network whose masternodes are all registered, without a stored chain status. */
@@ -218,6 +221,10 @@ public final class Network {
 
     public ObservedApprovals approvals() {
         return approvals;
+    }
+
+    public ObservedPayments payments() {
+        return payments;
     }
 
     public CountingVoters counting() {

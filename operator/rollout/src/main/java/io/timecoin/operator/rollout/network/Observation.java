@@ -20,7 +20,8 @@ public record Observation(
         RegistrationState registrations,
         Instant at,
         Optional<Map<String, PreflightResult>> preflight,
-        Workloads workloads) {
+        Workloads workloads,
+        UserChecks userChecks) {
     public Observation {
         masternodes = List.copyOf(masternodes);
         preflight = preflight.map(Map::copyOf);
@@ -28,16 +29,20 @@ public record Observation(
 
     /** Creates an observation without a preflight. */
     public Observation(List<Masternode> masternodes, RegistrationState registrations, Instant at) {
-        this(masternodes, registrations, at, Optional.empty(), Workloads.NONE);
+        this(masternodes, registrations, at, Optional.empty(), Workloads.NONE, UserChecks.NONE);
     }
 
     /** Returns a copy with the results of the preflight; none while no check runs or has ended. */
     public Observation withPreflight(Map<String, PreflightResult> byPool) {
-        return new Observation(masternodes, registrations, at, Optional.of(byPool), workloads);
+        return new Observation(masternodes, registrations, at, Optional.of(byPool), workloads, userChecks);
     }
 
     public Observation withWorkloads(Workloads found) {
-        return new Observation(masternodes, registrations, at, preflight, found);
+        return new Observation(masternodes, registrations, at, preflight, found, userChecks);
+    }
+
+    public Observation withUserChecks(UserChecks results) {
+        return new Observation(masternodes, registrations, at, preflight, workloads, results);
     }
 
     /** Returns a copy in which these masternodes are hibernated. */
@@ -47,7 +52,8 @@ public record Observation(
                 registrations,
                 at,
                 preflight,
-                workloads);
+                workloads,
+                userChecks);
     }
 
     /** Returns a copy with these in place of the masternodes of the same names. */
@@ -57,7 +63,8 @@ public record Observation(
                 registrations,
                 at,
                 preflight,
-                workloads);
+                workloads,
+                userChecks);
     }
 
     /** Creates an observation for a platform that cannot scale. */

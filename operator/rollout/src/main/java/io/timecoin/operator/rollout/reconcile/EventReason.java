@@ -12,6 +12,15 @@ public enum EventReason {
     WAVE_STARTED("WaveStarted", false),
     /** The masternodes of a wave passed every gate. */
     WAVE_PASSED("WavePassed", false),
+
+    /** The Job of {@code rollout.gates.job} has exited with 0. */
+    CHECK_PASSED("CheckPassed", false),
+
+    /** It has given no verdict, and the rollout holds. */
+    CHECK_INCONCLUSIVE("CheckInconclusive", true),
+
+    /** The platform runs no Jobs, and the rollout continues without it. */
+    CHECK_SKIPPED("CheckSkipped", true),
     /** The Pod or host of a masternode that the rollout has not touched is gone. */
     MASTERNODE_LOST("MasternodeLost", true),
     /** Somebody deleted the StatefulSet of a masternode, and it was created again. */

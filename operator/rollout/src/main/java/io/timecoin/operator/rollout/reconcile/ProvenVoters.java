@@ -216,6 +216,7 @@ public final class ProvenVoters {
     static boolean isSeenToApprove(Network network, Masternode voter) {
         return network.statusOf(voter)
                 .filter(status -> status.payments().approves() && !network.approvals().isOverdue(status))
+                .filter(status -> network.payments().faultOf(status).isEmpty())
                 .isPresent();
     }
 

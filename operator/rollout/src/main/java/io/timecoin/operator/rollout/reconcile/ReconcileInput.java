@@ -24,6 +24,7 @@ import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.Roster;
+import io.timecoin.operator.rollout.network.UserChecks;
 import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
@@ -59,6 +60,7 @@ public record ReconcileInput(
         Optional<HibernationStatus> hibernation,
         Optional<Map<String, PreflightResult>> preflight,
         Workloads workloads,
+        UserChecks userChecks,
         Map<String, String> annotations,
         Instant now) {
     /** The TimeNetwork annotation that confirms the number of masternodes after a large scale-down. */
@@ -100,6 +102,7 @@ public record ReconcileInput(
                 hibernation,
                 seen.preflight(),
                 seen.workloads(),
+                seen.userChecks(),
                 Map.copyOf(requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of())),
                 now);
     }
@@ -165,6 +168,7 @@ public record ReconcileInput(
                 hibernation,
                 preflight,
                 workloads,
+                userChecks,
                 annotations,
                 now);
     }

@@ -14,6 +14,9 @@ public enum WaitReason {
     SOAKING,
     /** The canaries run until the rollout is promoted. */
     AWAITING_PROMOTION,
+
+    /** The user's check has given no verdict, and is repeated. */
+    CHECK_INCONCLUSIVE,
     /** Only masternodes that were down before are still missing. */
     MASTERNODES_DOWN,
     /** An excused voter has stayed down on the change for {@code progressDeadline}, and blocks the waves. */

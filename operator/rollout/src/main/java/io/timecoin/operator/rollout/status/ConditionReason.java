@@ -61,6 +61,9 @@ public enum ConditionReason {
     SOAKING("Soaking"),
     /** A rollout holds at its canaries until it is promoted. */
     AWAITING_PROMOTION("AwaitingPromotion"),
+
+    /** A rollout holds, because the Job of {@code rollout.gates.job} has given no verdict. */
+    CHECK_INCONCLUSIVE("CheckInconclusive"),
     /** Masternodes join or leave, one at a time. */
     SCALING("Scaling"),
     /** A masternode cannot be registered: there are no coins to lock. */

@@ -10,6 +10,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.ObservedApprovals;
+import io.timecoin.operator.rollout.network.ObservedPayments;
 import io.timecoin.operator.rollout.reconcile.Abstentions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
@@ -51,12 +52,12 @@ final class Members {
         return network.names(one -> network.isLive(one) && isSilent(network, one, interval));
     }
 
-    /** Whether too few voters approve payments, even if all that the operator cannot poll do. */
+    /** Whether payments stay pending, or too few voters approve them, even if all that the operator cannot poll do. */
     static boolean lackApprovers(Network network) {
         long notAsked =
                 network.count(NodeLiveness.UNKNOWN)
                         + network.externalVoters().stream().filter(ExternalVoter::live).count();
-        return approving(network) + notAsked < network.quorum().votes();
+        return approving(network) + notAsked < network.quorum().votes() || network.payments().stayPending();
     }
 
     /** Returns the halted masternodes, each with its reason. */
@@ -98,6 +99,10 @@ final class Members {
                                                                 ? Abstentions.describe(input, one)
                                                                 : reason)))
                         .toList();
+        if (others.isEmpty() && network.payments().stayPending()) {
+            return "valid payments stay pending for more than %s: the voters of other owners do not approve them"
+                    .formatted(MessageText.of(ObservedPayments.PENDING_LIMIT));
+        }
         return "%d of %d masternodes approve payments, needs %d; %s%s"
                 .formatted(
                         approving(network),
@@ -113,7 +118,7 @@ final class Members {
                 .count();
     }
 
-    /** Returns why a masternode approves no payments, from its own report or from missing probes. */
+    /** Returns why a masternode approves no payments, from its own report or from what the others have seen. */
     private static Optional<String> notApprovingReason(Network network, NodeStatus answer) {
         if (!answer.payments().approves()) {
             return Optional.of(answer.payments().reason());
@@ -121,7 +126,7 @@ final class Members {
         return network.approvals().isOverdue(answer)
                 ? Optional.of(
                         "was not seen to approve the probe for " + MessageText.of(ObservedApprovals.PROBE_TIMEOUT))
-                : Optional.empty();
+                : network.payments().faultOf(answer);
     }
 
     private static boolean isHealthy(Network network, Masternode masternode, String revision, Duration interval) {

@@ -77,6 +77,7 @@ final class RolloutCondition {
                         case OUTSIDE_WINDOW -> ConditionReason.OUTSIDE_WINDOW;
                         case SOAKING -> ConditionReason.SOAKING;
                         case AWAITING_PROMOTION -> ConditionReason.AWAITING_PROMOTION;
+                        case CHECK_INCONCLUSIVE -> ConditionReason.CHECK_INCONCLUSIVE;
                         case MASTERNODES_DOWN -> ConditionReason.MASTERNODES_DOWN;
                         case PROGRESS_DEADLINE_EXCEEDED -> ConditionReason.PROGRESS_DEADLINE_EXCEEDED;
                         case QUORUM_LOST -> ConditionReason.QUORUM_LOST;

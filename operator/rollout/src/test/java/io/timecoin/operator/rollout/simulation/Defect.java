@@ -8,6 +8,12 @@ enum Defect {
     SIGNS_ONCE,
     /** Takes its store for a lost one, and so approves no payments. */
     ABSTAINS,
+
+    /** Approves the probe, and says that it approves payments, but votes for none. */
+    IGNORES_PAYMENTS,
+
+    /** Serves no {@code sendrawtransaction}. */
+    REFUSES_CLIENTS,
     /** Asks for more than any host has. */
     UNSCHEDULABLE,
     /** Has an image that no host can pull. */

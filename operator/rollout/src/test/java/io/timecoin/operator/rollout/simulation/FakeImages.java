@@ -49,6 +49,8 @@ final class FakeImages {
                         : node.spoiled.or(() -> find(behaviours, node)).orElse(Behaviour.GOOD);
         node.signsOnce = defect.equals(Optional.of(Defect.SIGNS_ONCE));
         node.abstains = defect.equals(Optional.of(Defect.ABSTAINS));
+        node.ignoresPayments = defect.equals(Optional.of(Defect.IGNORES_PAYMENTS));
+        node.refusesClients = defect.equals(Optional.of(Defect.REFUSES_CLIENTS));
         node.proposes = !defect.equals(Optional.of(Defect.NEVER_PROPOSES));
         node.unschedulable =
                 node.unschedulableOn.test(node.running) || defect.equals(Optional.of(Defect.UNSCHEDULABLE));

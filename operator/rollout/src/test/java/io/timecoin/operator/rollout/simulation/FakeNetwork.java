@@ -37,6 +37,7 @@ public final class FakeNetwork {
     private static final int CATCH_UP_BLOCKS = 20;
 
     final FakeSeats seats = new FakeSeats();
+    final FakePayments payments = new FakePayments();
     private final Map<String, FakeNode> nodes = new LinkedHashMap<>();
     private final Map<String, FakeNode> removed = new LinkedHashMap<>();
     private final FakeImages images = new FakeImages();
@@ -478,6 +479,7 @@ public final class FakeNetwork {
     }
 
     private void pass(Duration time) {
+        payments.run(now, now.plus(time), this);
         nodes.values().forEach(node -> node.run(now, time));
         now = now.plus(time);
     }

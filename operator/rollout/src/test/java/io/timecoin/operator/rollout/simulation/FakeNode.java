@@ -89,6 +89,12 @@ final class FakeNode {
     /** Whether it takes its store for a lost one, whatever the height. */
     boolean abstains;
 
+    /** Whether it votes for no real payment. */
+    boolean ignoresPayments;
+
+    boolean refusesClients;
+    FakePayments.Sight payments = new FakePayments.Sight();
+
     /** What its process read at its start, outside its template, has done to it. */
     Optional<Behaviour> spoiled = Optional.empty();
 
@@ -158,6 +164,7 @@ final class FakeNode {
         upAt = now.plus(delay);
         syncedAt = upAt.plus(syncTime);
         heightAtStart = height;
+        payments = new FakePayments.Sight();
         openedHeight = 0;
         hasCrashed = false;
         if (nextRebuild.isPositive()) {

@@ -103,7 +103,7 @@ record FakeObserver(
                         node.ownName(),
                         node.tier.name(),
                         node.isSynced(now),
-                        payments(node),
+                        payments(node).withFlow(node.payments.report()),
                         seconds(node.upAt),
                         chain(node, foreign),
                         consensus(node),
@@ -113,6 +113,7 @@ record FakeObserver(
                         node.waitsToStop
                                 ? List.of(new NodeStatus.WaitingToStop(node.nodeId, node.ownName(), now, 1))
                                 : List.of())
+                .withStartedAt(node.upAt)
                 .withSeats(seats(node))
                 .withEarlyBlocks(new NodeStatus.EarlyBlocks(node.opensEarly, node.isBacklogged));
     }
@@ -214,7 +215,7 @@ record FakeObserver(
                 seen(self, other),
                 0,
                 heartbeat,
-                Optional.empty(),
+                other.payments.lastVote().filter(self.upAt::isBefore),
                 Optional.empty());
     }
 

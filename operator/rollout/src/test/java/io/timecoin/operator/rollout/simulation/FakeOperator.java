@@ -48,6 +48,7 @@ public final class FakeOperator {
     private int storedVersion;
 
     final Halts halts;
+    final FakeUserChecks userChecks = new FakeUserChecks();
 
     /** The revisions whose ConfigMap has been deleted. */
     final Set<String> pruned = new TreeSet<>();
@@ -92,6 +93,7 @@ public final class FakeOperator {
                                         missingObjects(),
                                         lastCopies,
                                         Optional.empty()));
+        observed = observed.withUserChecks(userChecks.of(observed, stored, name -> network.node(owner + name)));
         return new Read(
                 stored,
                 storedVersion,

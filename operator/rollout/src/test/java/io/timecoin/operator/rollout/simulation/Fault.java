@@ -30,6 +30,8 @@ record Fault(String name, Behaviour behaviour, Optional<Defect> defect) {
                                     .map(Fault::of),
                             Stream.of(Defect.values())
                                     .filter(defect -> defect != Defect.SIGNS_ONCE && defect != Defect.ABSTAINS)
+                                    .filter(defect ->
+                                            defect != Defect.IGNORES_PAYMENTS && defect != Defect.REFUSES_CLIENTS)
                                     .map(Fault::of))
                     .toList();
 

@@ -123,6 +123,7 @@ public record WaitCondition(
                         .filter(one ->
                                 ConditionReason.OUTSIDE_WINDOW.matches(one)
                                         || ConditionReason.QUORUM_LOST.matches(one)
+                                        || ConditionReason.CHECK_INCONCLUSIVE.matches(one)
                                         || (ConditionReason.AWAITING_PROMOTION.matches(one)
                                                 && !isPromoted(desired, status)));
         if (waiting.isPresent()) {

@@ -1,0 +1,60 @@
+package io.timecoin.operator.rollout.gates;
+
+import io.timecoin.crds.v1alpha1.status.ServedClients;
+import io.timecoin.operator.rollout.network.ClientService;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that each masternode still serves the wallet's methods to a client token, if its pool did before. */
+final class ClientsGate implements Gate {
+    @Override
+    public Verdict evaluate(GateContext context) {
+        return context.checkEach(masternode -> evaluate(context, masternode));
+    }
+
+    private static Verdict evaluate(GateContext context, Masternode masternode) {
+        ClientDemands demands = context.demands().clients();
+        ServedClients before = demands.expected().get(masternode.pool());
+        if (before == null || !masternode.runs(context.target().id())) {
+            return Verdict.pass();
+        }
+        return switch (demands.found().get(masternode.name())) {
+            case null -> Verdict.unknown(Silence.of(masternode.name()));
+            case ClientService.Unanswered(String cause) ->
+                    Verdict.fail(masternode.name() + " does not answer a client: " + cause);
+            case ClientService.Answered answer -> compare(context, masternode.name(), before, answer);
+        };
+    }
+
+    private static Verdict compare(
+            GateContext context, String name, ServedClients before, ClientService.Answered answer) {
+        List<String> lost = answer.unserved().stream().filter(method -> !before.unserved().contains(method)).toList();
+        if (!lost.isEmpty()) {
+            return Verdict.failPermanently(
+                    "%s no longer serves %s to clients".formatted(name, MessageText.abbreviate(lost)));
+        }
+        if (!answer.refusesToken() || !before.acceptsToken()) {
+            return Verdict.pass();
+        }
+        // Kubernetes takes a minute or two to show a Pod a new token, so a refusal has until the deadline.
+        return isRefusedOnStable(context)
+                ? new Verdict.Blocked(
+                        "no client token works on %s, nor on masternodes without the change; if that lasts, correct the tokens"
+                                .formatted(name))
+                : Verdict.fail(name + " refuses the client token");
+    }
+
+    private static boolean isRefusedOnStable(GateContext context) {
+        ClientDemands demands = context.demands().clients();
+        return context.network()
+                .has(other ->
+                        !other.runs(context.target().id())
+                                && Optional.ofNullable(demands.expected().get(other.pool()))
+                                        .filter(ServedClients::acceptsToken)
+                                        .isPresent()
+                                && demands.found().get(other.name()) instanceof ClientService.Answered answer
+                                && answer.refusesToken());
+    }
+}
