@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param askAtMost how long a starting node queries its peers' heights before it joins consensus (consensus.md, Slots)
  * @param requestTimeout how long a peer may take to respond before the request is reassigned
  * @param trusted a block that the chain must contain
- * @param keptBlocks number of latest blocks to retain; older ones are not backfilled
+ * @param keptBlocks number of latest scheduled blocks to retain, as {@link KeptHistory} counts them; older ones are not
+ *     backfilled
  * @param recoveries the recovery records that the owner accepts when the node starts
  * @param mirror whether the node only copies the chain for a backup. It does not serve its blocks, because a rewind may
  *     have dropped them since its last run

@@ -42,7 +42,7 @@ class BackfillTest {
     /** Starts at the head, with two peers that have the blocks from these heights. */
     private BlockSync backfill(SyncSettings settings, long firstFrom, long secondFrom) {
         Hash below = chain.get(LOWEST - 1).block().hash();
-        Backfill backfill = new Backfill(settings, LOWEST, below, _ -> fault);
+        Backfill backfill = new Backfill(settings, LOWEST, below, SyncFixture.datesFrom(LOWEST), _ -> fault);
         BlockSync sync =
                 new BlockSync(settings, HEAD, 2, false, _ -> Optional.empty(), backfill, SyncFixture.nothingLost());
         sync.peerReady(FIRST, SyncFixture.NODE_ONE, true);

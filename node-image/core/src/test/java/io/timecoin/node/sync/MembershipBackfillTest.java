@@ -84,7 +84,7 @@ class MembershipBackfillTest {
                         2,
                         false,
                         _ -> Optional.empty(),
-                        new Backfill(settings, LOWEST, Hash.ZERO, _ -> Optional.empty()),
+                        new Backfill(settings, LOWEST, Hash.ZERO, SyncFixture.datesFrom(LOWEST), _ -> Optional.empty()),
                         new MembershipBackfill(
                                 settings,
                                 new Stored(),

@@ -8,6 +8,7 @@ import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
@@ -21,6 +22,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.sync.SyncEffect.Arm;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,11 +48,18 @@ abstract class SyncFixture {
                     List.of(new Member(VOTER, MasternodeTier.FREE, "TIME0reward", "free-0")),
                     List.of());
 
-    static final Backfill NOTHING_BELOW = new Backfill(SyncSettings.DEFAULT, 1, Hash.ZERO, _ -> Optional.empty());
+    static final Backfill NOTHING_BELOW =
+            new Backfill(SyncSettings.DEFAULT, 1, Hash.ZERO, datesFrom(1), _ -> Optional.empty());
 
     final List<Long> appended = new ArrayList<>();
     final BlockSync sync =
             new BlockSync(SyncSettings.DEFAULT, 0, QUORUM_OF_FOUR, true, this::append, NOTHING_BELOW, nothingLost());
+
+    /** Dates the lowest block of a chain with a slot each second, and no extra blocks. */
+    static Backfill.Dates datesFrom(long lowest) {
+        Schedule schedule = new Schedule(Instant.EPOCH, Duration.ofSeconds(1));
+        return new Backfill.Dates(schedule, () -> 0, schedule.slot(lowest));
+    }
 
     static MembershipBackfill nothingLost() {
         return new MembershipBackfill(

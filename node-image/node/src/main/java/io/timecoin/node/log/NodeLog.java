@@ -155,13 +155,14 @@ public final class NodeLog {
     }
 
     private void write(BlockCommitted block) {
-        LogLine.at(Level.INFO, CHAIN)
-                .with("height", block.height())
-                .with("hash", block.hash())
-                .with("round", block.round())
-                .with("signatures", block.signatures())
-                .with("afterSlot", block.afterSlot())
-                .log("block committed");
+        LogLine line =
+                LogLine.at(Level.INFO, CHAIN)
+                        .with("height", block.height())
+                        .with("hash", block.hash())
+                        .with("round", block.round())
+                        .with("signatures", block.signatures())
+                        .with("afterSlot", block.afterSlot());
+        (block.extra() ? line.with("extra", true) : line).log("block committed");
         // After a halt every block is late, until the chain has caught up with the clock.
         if (block.missed() && missedInARow++ == 0) {
             LogLine.at(Level.WARN, CHAIN)

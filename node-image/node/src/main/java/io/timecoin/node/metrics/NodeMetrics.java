@@ -55,6 +55,7 @@ public final class NodeMetrics {
     private final AtomicLong height;
     private final AtomicLong lastBlock;
     private final Counter committed;
+    private final Counter extraBlocks;
     private final Counter synced;
     private final Counter oldBlocks;
     private final Timer afterSlot;
@@ -92,6 +93,7 @@ public final class NodeMetrics {
                 metrics.gauge(
                         "last.block.timestamp.seconds", "Unix time at which the newest block was committed or fetched");
         committed = metrics.counter("blocks.committed", "Blocks committed through consensus");
+        extraBlocks = metrics.counter("blocks.extra", "Extra blocks committed through consensus");
         synced = metrics.counter("blocks.synced", "Blocks fetched from peers");
         oldBlocks = metrics.counter("blocks.backfilled", "Old blocks backfilled");
         afterSlot =
@@ -188,8 +190,10 @@ public final class NodeMetrics {
         recordHead(block.height());
         round.set(0);
         committed.increment();
-        // An early block says nothing about the delay after a slot.
-        if (!block.afterSlot().isNegative()) {
+        if (block.extra()) {
+            extraBlocks.increment();
+        } else if (!block.afterSlot().isNegative()) {
+            // The clocks of the other voters may be ahead.
             afterSlot.record(block.afterSlot());
         }
     }

@@ -1,5 +1,7 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.chain.Schedule;
+import io.timecoin.node.sync.KeptHistory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -47,13 +49,14 @@ public final class Housekeeping implements AutoCloseable {
     /**
      * Starts the background thread. Close it before the store.
      *
-     * @param kept how many of the newest blocks to keep, at least {@link #MIN_KEPT}; all if empty
+     * @param kept how many of the newest scheduled blocks to keep, at least {@link #MIN_KEPT}; all if empty
      */
-    public static Housekeeping start(ChainStore store, Optional<Long> kept) {
+    public static Housekeeping start(ChainStore store, Schedule schedule, Optional<Long> kept) {
         if (kept.filter(blocks -> blocks < MIN_KEPT).isPresent()) {
             throw new IllegalArgumentException("at least " + MIN_KEPT + " blocks are kept");
         }
-        Housekeeping housekeeping = start(() -> step(store, kept.orElse(Long.MAX_VALUE)), RETRY_AFTER);
+        Optional<PruneLimit> limit = kept.map(slots -> new PruneLimit(store, new KeptHistory(schedule, slots)));
+        Housekeeping housekeeping = start(() -> step(store, limit), RETRY_AFTER);
         store.backlog().listen(housekeeping.wakeUps::release);
         return housekeeping;
     }
@@ -109,9 +112,9 @@ public final class Housekeeping implements AutoCloseable {
     }
 
     /** Returns whether there was anything to index, to prune or to migrate. */
-    private static boolean step(ChainStore store, long kept) {
+    private static boolean step(ChainStore store, Optional<PruneLimit> limit) {
         boolean indexed = store.backlog().step();
-        boolean pruned = store.pruneStep(store.height() - kept + 1);
+        boolean pruned = limit.isPresent() && store.pruneStep(limit.get().height());
         boolean migrated = store.migrateStep();
         if (migrated && !store.isMigrating()) {
             LOG.info("the store is migrated to format {}", StorageFormats.WITH_JOURNAL);

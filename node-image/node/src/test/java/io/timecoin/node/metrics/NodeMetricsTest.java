@@ -36,6 +36,14 @@ class NodeMetricsTest {
     }
 
     @Test
+    void anExtraBlockHasNoSlotToBeMeasuredFrom() {
+        metrics.count(new NodeReport.BlockCommitted(5, Hash.ZERO, 0, 3, Duration.ofMillis(20), false, true));
+
+        assertMeter("time_node_blocks_extra_total 1.0");
+        assertMeter("time_node_commit_after_slot_seconds_count 0");
+    }
+
+    @Test
     void standstillCanBeToldByIntervalAndStart() {
         assertMeter("time_node_block_interval_seconds 7200.0");
         assertMeter("time_node_start_timestamp_seconds 1.7E9");

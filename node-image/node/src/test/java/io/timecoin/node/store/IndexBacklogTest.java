@@ -163,7 +163,7 @@ class IndexBacklogTest {
     @Test
     @Timeout(60)
     void housekeepingIndexesWithoutAReader() throws InterruptedException {
-        try (Housekeeping _ = Housekeeping.start(store, Optional.empty())) {
+        try (Housekeeping _ = Housekeeping.start(store, chain.genesis().schedule(), Optional.empty())) {
             commit();
 
             while (isUnindexed(directory.resolve("data"))) {

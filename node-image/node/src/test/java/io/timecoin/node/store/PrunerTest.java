@@ -133,7 +133,7 @@ class PrunerTest {
         try (ChainStore store = open()) {
             store.write(IntStream.rangeClosed(10, 2_100).<Write>mapToObj(_ -> chain.next()).toList());
 
-            try (Housekeeping _ = Housekeeping.start(store, Optional.of(1_000L))) {
+            try (Housekeeping _ = Housekeeping.start(store, chain.genesis().schedule(), Optional.of(1_000L))) {
                 while (store.lowest() < 1_101) {
                     Thread.sleep(Duration.ofMillis(20));
                 }
@@ -160,7 +160,8 @@ class PrunerTest {
     @Test
     void fewerBlocksThanAnAbsenceNeedsCannotBeKept() {
         try (ChainStore store = open()) {
-            assertThatThrownBy(() -> Housekeeping.start(store, Optional.of(999L))).hasMessageContaining("1000 blocks");
+            assertThatThrownBy(() -> Housekeeping.start(store, chain.genesis().schedule(), Optional.of(999L)))
+                    .hasMessageContaining("1000 blocks");
         }
     }
 }

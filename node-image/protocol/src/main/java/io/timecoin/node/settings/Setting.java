@@ -17,7 +17,7 @@ public enum Setting {
     KEEP_BLOCKS(
             "keepBlocks",
             "",
-            "Number of recent blocks to keep; commit certificates are never pruned. Unset, all blocks are kept."),
+            "Number of recent scheduled blocks to keep, with the extra blocks among them; commit certificates are never pruned. Unset, all blocks are kept."),
     TRUSTED_HEIGHT("sync.trustedHeight", "", "Height of a trusted block; requires sync.trustedHash."),
     TRUSTED_HASH("sync.trustedHash", "", "Hash of the trusted block, 64 hex digits."),
     RECOVERIES(

@@ -126,6 +126,13 @@ public final class SyncDriver {
                                 settings.sync(),
                                 found.lowest(),
                                 chain.parentHash(found.lowest()),
+                                new Backfill.Dates(
+                                        chain.schedule(),
+                                        () -> chain.height() - chain.schedule().slotNumber(chain.head().time()),
+                                        chain.block(found.lowest())
+                                                .map(lowest ->
+                                                        Instant.ofEpochSecond(lowest.block().header().timestamp()))
+                                                .orElse(chain.head().time())),
                                 this::faultOfBackfilled),
                         new MembershipBackfill(
                                 settings.sync(),
