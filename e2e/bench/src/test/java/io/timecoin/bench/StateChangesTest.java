@@ -92,6 +92,10 @@ class StateChangesTest {
                     Map.entry(NodeEvent.RecoveriesAccepted.class, new Generated(Situation.RECOVERY)),
                     Map.entry(NodeEvent.Endorsed.class, new Generated(Situation.ENDORSEMENT)),
                     Map.entry(NodeEvent.DiskKnown.class, new Generated(Situation.VERIFIED_DISK)),
+                    Map.entry(
+                            NodeEvent.DiskMeasured.class,
+                            new Excused(
+                                    "it only delays claims, as a slow voter does, and IntervalQuotaTest mixes it with blocks and restarts")),
                     Map.entry(NodeEvent.HistoryKnown.class, new Generated(Situation.NEW_CHAIN)),
                     Map.entry(NodeEvent.RolloutKnown.class, new Generated(Situation.FINALIZED_UPGRADE)),
                     Map.entry(NodeEvent.PaymentsNamed.class, new Generated(Situation.NAMED_PAYMENTS)));

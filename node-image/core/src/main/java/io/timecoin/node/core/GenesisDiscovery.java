@@ -65,6 +65,7 @@ public final class GenesisDiscovery implements StateMachine {
                     NodeEvent.PaymentsNamed _,
                     NodeEvent.HistoryKnown _,
                     NodeEvent.DiskKnown _,
+                    NodeEvent.DiskMeasured _,
                     NodeEvent.ShutdownRequested _ -> {}
         }
         return step.end();

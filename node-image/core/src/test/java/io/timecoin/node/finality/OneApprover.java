@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A test fixture with one of initially four masternodes, a coin and its owner. Tests script the other masternodes. */
 final class OneApprover {
@@ -85,6 +86,8 @@ final class OneApprover {
 
     Standing standing = Standing.CURRENT;
     boolean followsRecovery;
+    boolean isShortOfDisk;
+    private final List<Block> committed = new ArrayList<>();
 
     /** The first voter set since a rewind. */
     long firstSet;
@@ -169,6 +172,7 @@ final class OneApprover {
             create(payment);
         }
         disk.commit(block);
+        committed.add(block);
         return new FinalityEvent.Committed(block);
     }
 
@@ -192,8 +196,9 @@ final class OneApprover {
             create(payment);
         }
         disk.commit(block);
+        committed.add(block);
         blocks.add(block.hash());
-        inForce = RuleSet.FOURTH;
+        inForce = inForce.hasClaims() ? inForce : RuleSet.FOURTH;
         beginSet(sets.getLast());
         firstOpenSet = sets.size() - 1L;
         lastSettle = Optional.of(nextSlot);
@@ -494,6 +499,16 @@ final class OneApprover {
         @Override
         public Duration blockInterval() {
             return blockInterval;
+        }
+
+        @Override
+        public Stream<Block> blocksSince(Instant time) {
+            return committed.reversed().stream().filter(block -> block.header().timestamp() >= time.getEpochSecond());
+        }
+
+        @Override
+        public boolean isShortOfDisk() {
+            return isShortOfDisk;
         }
 
         @Override

@@ -2,8 +2,8 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -275,7 +275,7 @@ class OutageResenderTest extends ScriptedPayers {
     @Test
     void neitherARestartNorAShortOutageMakesAnOlderPaymentYoung() {
         approvedAfter(payment);
-        now = now.plus(Duration.ofMinutes(5)).plus(EarlySlots.lead(world.blockInterval));
+        now = now.plus(Duration.ofMinutes(5)).plus(Schedule.maxLead(world.blockInterval));
         world.nextSlot = now.plus(world.blockInterval);
         restart();
         tick(Duration.ofMinutes(9));

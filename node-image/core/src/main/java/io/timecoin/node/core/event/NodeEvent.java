@@ -80,6 +80,9 @@ public sealed interface NodeEvent {
     /** A platform says what it has learned about the node's disk since the start. */
     record DiskKnown(DiskState state) implements NodeEvent {}
 
+    /** The node's disk has become almost full, or has room again. */
+    record DiskMeasured(boolean isShort) implements NodeEvent {}
+
     /** Replaces the list of masternodes that the node's owner endorses for a seat. */
     record Endorsed(Set<NodeId> masternodes) implements NodeEvent {
         public Endorsed {

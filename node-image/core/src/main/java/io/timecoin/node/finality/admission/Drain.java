@@ -141,7 +141,7 @@ public final class Drain {
     }
 
     /** Returns whether payments have had to wait. The caller then offers them again. */
-    public boolean retry() {
+    boolean retry() {
         boolean had = holdsBack;
         holdsBack = false;
         return had;

@@ -68,6 +68,10 @@ public final class LeftoverSpace {
         }
     }
 
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
     /** Whether any payment is queued. */
     public boolean hasQueued() {
         return !queue.isEmpty();

@@ -65,12 +65,14 @@ public final class MempoolAdmission {
             List.of(
                     Rule.withoutQuorum(CLIENT::equals, _ -> checkBacklog()),
                     Rule.withoutQuorum(CLIENT::equals, this::checkDrain),
+                    Rule.withoutQuorum(CLIENT::equals, this::checkDisk),
                     Rule.withoutQuorum(PaymentSource::isEntry, _ -> checkLateBlock()),
                     Rule.always(this::checkForm),
                     Rule.always(this::checkConflicts),
                     Rule.withoutQuorum(PaymentSource::isGossip, this::checkLocks),
                     Rule.always(this::checkInputs),
                     Rule.withoutQuorum(not(PaymentSource::isLocked), this::checkDust),
+                    Rule.withoutQuorum(CLIENT::equals, this::checkCheapQuota),
                     Rule.withoutQuorum(CLIENT::equals, this::checkLeftoverSpace),
                     Rule.withoutQuorum(_ -> true, this::checkRoom),
                     Rule.always(this::checkSignatures),
@@ -120,6 +122,10 @@ public final class MempoolAdmission {
 
     private Optional<Refused> checkDrain(Candidate candidate) {
         return busyIf(!policies.drain().hasRoomFor(candidate.pending().bytes()), BusyCause.CLOSING);
+    }
+
+    private Optional<Refused> checkDisk(Candidate candidate) {
+        return busyIf(!policies.quota().acceptsAny(candidate.pending().bytes()), BusyCause.DISK);
     }
 
     private Optional<Refused> checkLateBlock() {
@@ -218,6 +224,13 @@ public final class MempoolAdmission {
 
     private Optional<Refused> checkDust(Candidate candidate) {
         return busyIf(!policies.dust().admits(candidate.pending()), BusyCause.DUST);
+    }
+
+    private Optional<Refused> checkCheapQuota(Candidate candidate) {
+        PendingTransaction pending = candidate.pending();
+        return busyIf(
+                pending.priority() == Priority.CHEAP && !policies.hasQuotaForCheap(pending.bytes()),
+                BusyCause.CHEAP_QUOTA);
     }
 
     /** A peer's cheap payment waits for its turn instead, because another node has accepted it. */

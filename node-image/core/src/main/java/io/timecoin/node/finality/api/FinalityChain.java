@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.api;
 
 import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.UtxoSource;
@@ -10,6 +11,7 @@ import io.timecoin.node.masternode.MemberSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The view of the chain state that finality reads while it handles an event. */
 public interface FinalityChain {
@@ -95,6 +97,16 @@ public interface FinalityChain {
     /** Whether the voters make blocks between the slots. */
     default boolean hasExtraBlocks() {
         return Schedule.hasExtraBlocks(rules().number(), blockInterval());
+    }
+
+    /** Lazily returns the stored blocks that are not dated before this time, newest first, without the genesis. */
+    default Stream<Block> blocksSince(Instant time) {
+        return Stream.empty();
+    }
+
+    /** Whether this node is a voter whose disk is almost full. */
+    default boolean isShortOfDisk() {
+        return false;
     }
 
     /** Returns the time between two slots. */

@@ -49,6 +49,7 @@ public final class PendingTransaction {
     private boolean isConfirmed;
     private boolean isReturned;
     private boolean isPassedOver;
+    private boolean isCounted;
     private boolean awaitsOnlyParents;
     private boolean awaitsReapproval;
     private PendingState state = Waiting.NEW;
@@ -90,7 +91,21 @@ public final class PendingTransaction {
         if (state instanceof Waiting) {
             return Priority.WAITING;
         }
-        return fee() < Fees.forSize(bytes) ? Priority.CHEAP : Priority.ORDINARY;
+        return isCheap() ? Priority.CHEAP : Priority.ORDINARY;
+    }
+
+    /** Whether it pays less than the ordinary fee rate. That is known once its inputs are available. */
+    public boolean isCheap() {
+        return fee() < Fees.forSize(bytes);
+    }
+
+    /** Whether it has been counted towards the quotas of an interval. A new voter set does not undo that. */
+    public boolean isCounted() {
+        return isCounted;
+    }
+
+    public void markCounted() {
+        isCounted = true;
     }
 
     /**
