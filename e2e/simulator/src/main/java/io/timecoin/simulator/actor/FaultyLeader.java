@@ -61,7 +61,7 @@ public final class FaultyLeader {
 
     private static final Duration STEP = Duration.ofMillis(200);
 
-    /** The pauses of its victim double from 20 s, so it gets fewer than this many in as many turns. */
+    /** The pauses of its victim double from 10 s, so it gets fewer than this many in as many turns. */
     private static final int SPOILED_TURNS = 7;
 
     private final Simulation simulation;
@@ -166,14 +166,19 @@ public final class FaultyLeader {
         simulation.require(pauses < SPOILED_TURNS, "a faulty leader pauses payments on each of its turns");
     }
 
-    /** Requests a height, and proposes the block of the next slot in it. The checkers see if that is decided. */
+    /**
+     * Requests a height, and proposes the block of the next slot in it, first with the body of an extra block. The
+     * checkers see if that is decided.
+     */
     public void proposeAheadOfSlot() {
         awaitTurn();
         network.run(Schedule.EXTRA_BLOCK_GAP);
         if (leadsExtraBlock()) {
             keepSilent();
+            Block early = build(BlockKind.SCHEDULED, new BlockTerms(node.disk().rules()), List.of());
+            sendToAll(proposal(new Block(early.header(), early.transactions(), List.of()), 0));
+            sendToAll(proposal(early, 0));
             sendToAll(ExtraBlockRequest.sign(node.disk().next(), node.signer()));
-            sendToAll(proposal(build(BlockKind.SCHEDULED, new BlockTerms(node.disk().rules()), List.of()), 0));
             awaitBlock("the next leader proposes an extra block");
             tamper = List::of;
             simulation.reached(Situation.WRONG_KIND_OF_BLOCK);

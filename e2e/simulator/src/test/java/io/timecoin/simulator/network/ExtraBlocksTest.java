@@ -152,8 +152,9 @@ class ExtraBlocksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {-900, -30, 30, 900})
-    void oneWrongClockNeitherMovesTheScheduleNorStopsExtraBlocks(int seconds) {
+    @CsvSource({"4, -900", "4, -30", "4, 30", "4, 900", "3, -900", "3, 900", "6, 900"})
+    void oneWrongClockNeitherMovesTheScheduleNorStopsExtraBlocks(int voters, int seconds) {
+        network = network(voters, INTERVAL, RuleSet.NEWEST);
         start();
         network.node(0).skewClock(Duration.ofSeconds(seconds));
         network.run(MINUTE);
@@ -168,6 +169,24 @@ class ExtraBlocksTest {
 
         network.awaitHeight(SOON, 6, "the scheduled block");
         assertThat(block(6).isExtra()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aFastClockThatTheQuorumNeedsDoesNotMoveTheScheduleEither(int voters) {
+        network = network(voters, INTERVAL, RuleSet.NEWEST);
+        start();
+        network.nodes().subList(2, voters).forEach(VirtualNode::crash);
+        network.node(0).skewClock(Duration.ofHours(2));
+        network.run(MINUTE);
+        assertThat(network.height()).isEqualTo(1);
+
+        request(network.node(1));
+
+        network.awaitHeight(MINUTE, 2, "an extra block");
+        network.run(MINUTE);
+        assertThat(network.height()).isEqualTo(2);
+        assertThat(block(2).isExtra()).isTrue();
     }
 
     @Test

@@ -38,8 +38,7 @@ public final class HeightConsensus {
 
     private boolean isOpened;
 
-    /** The kind of block that is right by this node's clock. */
-    private BlockKind dueKind;
+    private DueBlock due;
 
     private final Optional<ConsensusRecord> restored;
     private Optional<CommitCertificate> received = Optional.empty();
@@ -50,7 +49,7 @@ public final class HeightConsensus {
      *
      * @param signer this node's key; a node that is not a voter at this height only follows
      * @param restored the record of this height from before a restart, if any
-     * @param dueKind the kind of block that is right until {@link ConsensusEvent.SlotOpened}
+     * @param due the block that is right until {@link ConsensusEvent.SlotOpened}
      * @throws IllegalArgumentException if the record is for another height or holds messages of another key
      */
     public HeightConsensus(
@@ -58,14 +57,15 @@ public final class HeightConsensus {
             Optional<Signer> signer,
             Timeouts timeouts,
             Optional<ConsensusRecord> restored,
-            BlockKind dueKind) {
+            DueBlock due) {
         this.context = context;
-        this.dueKind = dueKind;
+        this.due = due;
         this.votes = new HeightVotes(context.members().honestWitness());
         this.own =
                 signer.filter(key -> context.members().contains(key.publicKey()))
                         .map(key -> new OwnMessages(context, key));
-        this.rounds = new Rounds(context, own, votes, proposals, blocks, timeouts, heard::contains, this::dueKind, out);
+        this.rounds =
+                new Rounds(context, own, votes, proposals, blocks, timeouts, heard::contains, () -> this.due, out);
         this.restored = restored;
         restored.ifPresent(this::restoreOwn);
     }
@@ -128,7 +128,7 @@ public final class HeightConsensus {
 
     /** Returns the kind of block that this node proposes now, and prevotes for of its own accord. */
     public BlockKind dueKind() {
-        return dueKind;
+        return due.kind();
     }
 
     /** Returns the current round, step and leader. */
@@ -161,7 +161,7 @@ public final class HeightConsensus {
         switch (event) {
             case ConsensusEvent.SlotOpened() -> {
                 isOpened = true;
-                dueKind = BlockKind.SCHEDULED;
+                due = due.atSlot();
             }
             case ConsensusEvent.ExtraOpened() -> isOpened = true;
             case ConsensusEvent.ProposalReceived(Verified<Proposal> proposal) -> onProposal(proposal);
@@ -236,8 +236,9 @@ public final class HeightConsensus {
 
     /** Starts the height when this node opens it, or on messages from so many voters that one of them is honest. */
     private boolean open() {
-        boolean due = isOpened || heard.size() >= context.members().honestWitness();
-        if (rounds.step() != ConsensusStep.IDLE || !due) {
+        int witnesses =
+                due.kind() == BlockKind.EXTRA ? due.witnesses(context.members()) : context.members().honestWitness();
+        if (rounds.step() != ConsensusStep.IDLE || !(isOpened || heard.size() >= witnesses)) {
             return false;
         }
         rounds.arm(ConsensusTimeout.Kind.RESEND, 0);

@@ -8,7 +8,6 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.consensus.ConsensusRecord.Lock;
 import io.timecoin.node.consensus.ConsensusRecord.ValidBlock;
 import io.timecoin.node.crypto.Hash;
@@ -37,7 +36,7 @@ final class Rounds {
     private final KnownBlocks blocks;
     private final Timeouts timeouts;
     private final Predicate<PublicKey> heard;
-    private final Supplier<BlockKind> dueKind;
+    private final Supplier<DueBlock> due;
     private final Step<ConsensusEffect> out;
     private final LaggingVoters lagging;
     private final PrevoteGossip gossip;
@@ -57,7 +56,7 @@ final class Rounds {
             KnownBlocks blocks,
             Timeouts timeouts,
             Predicate<PublicKey> heard,
-            Supplier<BlockKind> dueKind,
+            Supplier<DueBlock> due,
             Step<ConsensusEffect> out) {
         this.context = context;
         this.own = own;
@@ -66,7 +65,7 @@ final class Rounds {
         this.blocks = blocks;
         this.timeouts = timeouts;
         this.heard = heard;
-        this.dueKind = dueKind;
+        this.due = due;
         this.out = out;
         this.lagging = new LaggingVoters(context.members());
         this.gossip = new PrevoteGossip(context, votes);
@@ -324,9 +323,10 @@ final class Rounds {
      */
     private boolean isOnTime(Proposal proposal) {
         VoteTarget block = VoteTarget.prevote(proposal.block().hash());
-        return BlockKind.of(proposal.block()) == dueKind.get()
+        DueBlock now = due.get();
+        return now.kindOf(proposal.block().header()) == now.kind()
                 || proposal.validRound().isPresent()
-                || votes.of(round).count(VoteStep.PREVOTE, block) >= context.members().honestWitness();
+                || votes.of(round).count(VoteStep.PREVOTE, block) >= now.witnesses(context.members());
     }
 
     private static VoteTarget choice(Proposal proposal, Validity validity) {

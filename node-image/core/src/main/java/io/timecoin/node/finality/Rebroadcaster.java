@@ -148,7 +148,7 @@ final class Rebroadcaster {
      */
     private boolean mayFreezeAgain(PendingTransaction pending) {
         return chain.rules().hasClaims()
-                && !step.now().isBefore(chain.nextSlot())
+                && !step.now().isBefore(chain.nextBlockDue())
                 && pending.priority() != Priority.FINAL
                 && pending.claimQuorum().isEmpty()
                 && rivals.hasSeenRivalOf(pending.txid());

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class ProposalBackoff {
     /** The first pause, in blocks. */
-    public static final int FIRST_BLOCKS = 4;
+    static final int FIRST_BLOCKS = 4;
 
     /** Several motions for each of the most seats. A change whose turn is forgotten only gets an early one. */
     private static final int MAX_TURNS = 10 * Motion.MAX_SEATS;

@@ -21,6 +21,11 @@ class ForgedBodyTest extends OneHeight {
                     BlockKind.SCHEDULED, new BlockTerms(RuleSet.NEWEST), new BlockContent(List.of(), 0));
     private final Block forged = withPayment(0);
 
+    @Override
+    DueBlock due() {
+        return new DueBlock(builder.chain.nextSlot(), BlockKind.SCHEDULED);
+    }
+
     @Test
     void anHonestAnswerReplacesAForgedOneThatCameFirst() {
         HeightConsensus node = opened(fourth);

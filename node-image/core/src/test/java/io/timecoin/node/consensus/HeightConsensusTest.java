@@ -8,7 +8,6 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
-import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.Signer;
 import java.util.ArrayList;
@@ -165,7 +164,11 @@ class HeightConsensusTest extends OneHeight {
 
         HeightConsensus after =
                 new HeightConsensus(
-                        context, Optional.of(fourth), Timeouts.DEFAULT, Optional.of(record), BlockKind.SCHEDULED);
+                        context,
+                        Optional.of(fourth),
+                        Timeouts.DEFAULT,
+                        Optional.of(record),
+                        TestNetwork.scheduled(context));
         List<ConsensusEffect> effects = open(after);
 
         assertThat(votes(effects)).containsAll(record.votes());
@@ -185,14 +188,15 @@ class HeightConsensusTest extends OneHeight {
                                 Optional.of(third),
                                 Timeouts.DEFAULT,
                                 Optional.of(record),
-                                BlockKind.SCHEDULED))
+                                TestNetwork.scheduled(context)))
                 .withMessageContaining(fourth.publicKey().toHex());
     }
 
     @Test
     void aNodeThatIsNoMemberFollowsAndSignsNothing() {
         HeightConsensus node =
-                new HeightConsensus(context, Optional.empty(), Timeouts.DEFAULT, Optional.empty(), BlockKind.SCHEDULED);
+                new HeightConsensus(
+                        context, Optional.empty(), Timeouts.DEFAULT, Optional.empty(), TestNetwork.scheduled(context));
         List<ConsensusEffect> effects = new ArrayList<>(open(node));
         effects.addAll(propose(node, 0, block));
         for (Signer signer : List.of(leader, second, third)) {
@@ -364,6 +368,6 @@ class HeightConsensusTest extends OneHeight {
 
     private HeightConsensus restarted(Signer signer, ConsensusRecord record) {
         return new HeightConsensus(
-                context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record), BlockKind.SCHEDULED);
+                context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record), TestNetwork.scheduled(context));
     }
 }

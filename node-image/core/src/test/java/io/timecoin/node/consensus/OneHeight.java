@@ -10,7 +10,6 @@ import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
@@ -31,8 +30,11 @@ abstract class OneHeight {
     final Block other = TestNetwork.block(context, "b");
 
     HeightConsensus node(Signer signer) {
-        return new HeightConsensus(
-                context, Optional.of(signer), Timeouts.DEFAULT, Optional.empty(), BlockKind.SCHEDULED);
+        return new HeightConsensus(context, Optional.of(signer), Timeouts.DEFAULT, Optional.empty(), due());
+    }
+
+    DueBlock due() {
+        return TestNetwork.scheduled(context);
     }
 
     static List<ConsensusEffect> open(HeightConsensus node) {

@@ -11,7 +11,6 @@ import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -122,7 +121,7 @@ final class SimulatedMember {
                                 Optional.of(signer),
                                 Timeouts.DEFAULT,
                                 record.filter(stored -> stored.height() == height()),
-                                BlockKind.SCHEDULED));
+                                TestNetwork.scheduled(context())));
         world.answer(this, new ConsensusEvent.SlotOpened());
         List<Early> waiting = List.copyOf(early);
         early.clear();

@@ -8,7 +8,7 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
-import io.timecoin.node.chain.MasternodeReward;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -19,6 +19,7 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.StubSignatures;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,12 @@ final class TestNetwork {
                         context.height(),
                         0),
                 List.of(),
-                List.of(new MasternodeReward("address", 1)));
+                List.of());
+    }
+
+    /** Returns what is due at the slot of a height, which is the timestamp of these blocks. */
+    static DueBlock scheduled(HeightContext context) {
+        return new DueBlock(Instant.ofEpochSecond(context.height()), BlockKind.SCHEDULED);
     }
 
     static Validity validity(Block block) {

@@ -321,8 +321,10 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return lostHeadSlot(rows);
     }
 
+    /** The slot ends with the abstention, also if release 1.7.0 has ended that and left its row. */
     static long lostHeadSlot(RowReader rows) {
         return rows.get(Column.CONSENSUS, LOST_HEAD_SLOT, () -> "the slot of the lost head", StoreCodec::toHeight)
+                .filter(_ -> abstainsThrough(rows) > 0)
                 .orElse(0L);
     }
 

@@ -17,6 +17,7 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.consensus.ConsensusTimeout;
 import io.timecoin.node.consensus.ConsensusView;
+import io.timecoin.node.consensus.DueBlock;
 import io.timecoin.node.consensus.HeightConsensus;
 import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.core.event.DiskState;
@@ -218,7 +219,7 @@ public final class ConsensusDriver {
                                 signer,
                                 timeouts(),
                                 protection.record().filter(_ -> signer.isPresent()),
-                                slotTimer.isDue() ? BlockKind.SCHEDULED : chain.soonestKind()));
+                                new DueBlock(slot, slotTimer.isDue() ? BlockKind.SCHEDULED : chain.soonestKind())));
         slotTimer.arm();
     }
 
@@ -364,6 +365,7 @@ public final class ConsensusDriver {
             List<ConsensusEffect> effects = current.step(event);
             if (hasBegun(current) && step.now().isBefore(dueSince)) {
                 dueSince = step.now();
+                chain.openedBeforeSlot(dueSince);
             }
             perform(event, effects);
         });

@@ -205,7 +205,7 @@ public final class RulesDriver {
             return false;
         }
         if (terms.closes()) {
-            if (chain.hasExtraBlocks() && !failedClosings.admit(leader, step.now())) {
+            if (chain.hasExtraBlocks() && !leader.equals(own) && !failedClosings.admit(leader, terms, step.now())) {
                 return false;
             }
             pausedFor = Optional.of(terms);

@@ -54,7 +54,12 @@ public final class BlockBudget {
      * @param sinceSlot the time since the height's slot opened
      */
     public long bytes(int round, Duration sinceSlot) {
-        return isLate(sinceSlot) ? Math.max(capacity.minBlockBytes(), bytes >> Math.min(round, Long.SIZE - 1)) : bytes;
+        return isLate(sinceSlot) ? bytesWhenLate(round) : bytes;
+    }
+
+    /** Returns the budget for a round of a height that is late. */
+    public long bytesWhenLate(int round) {
+        return Math.max(capacity.minBlockBytes(), bytes >> Math.min(round, Long.SIZE - 1));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.admission;
 
 import io.timecoin.node.accounts.CheckAccounts;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -117,10 +118,13 @@ public final class LateBlockThrottle {
     }
 
     private Duration lateness() {
-        return Collections.max(List.of(chain.blockInterval().dividedBy(LATE_DIVISOR), MIN_LATENESS));
+        // With extra blocks, one is late when the next could have been due.
+        return chain.hasExtraBlocks()
+                ? Schedule.EXTRA_BLOCK_GAP
+                : Collections.max(List.of(chain.blockInterval().dividedBy(LATE_DIVISOR), MIN_LATENESS));
     }
 
     private boolean isOverdueBy(Duration delay) {
-        return step.now().isAfter(chain.nextSlot().plus(delay));
+        return step.now().isAfter(chain.nextBlockDue().plus(delay));
     }
 }

@@ -89,6 +89,11 @@ public interface FinalityChain {
      */
     Instant nextSlot();
 
+    /** Returns when the next block is due: at its slot, or since this node has opened its height. */
+    default Instant nextBlockDue() {
+        return nextSlot();
+    }
+
     /** Returns the earliest timestamp that the next block can have. */
     default Instant nextTimestamp() {
         return nextSlot();
