@@ -115,7 +115,8 @@ final class ReadinessCheck {
                         finality.state()
                                 .describeOverload()
                                 .map(reason -> new Payments(false, reason, true, Payments.Code.MEMPOOL_FULL)))
-                .orElseGet(() -> new Payments(true, "approves payments", true, Payments.Code.APPROVES));
+                .orElseGet(() -> new Payments(true, "approves payments", true, Payments.Code.APPROVES))
+                .withFlow(finality.state().flow());
     }
 
     private static Payments.Code codeOf(ApprovalObstacle obstacle) {

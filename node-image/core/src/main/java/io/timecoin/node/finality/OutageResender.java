@@ -124,6 +124,11 @@ final class OutageResender {
         }
     }
 
+    /** Returns a time at or after which each voter of some quorum has approved something. */
+    Instant lastQuorum() {
+        return lastQuorum;
+    }
+
     /** Whether a quorum has approved since the last outage for long enough to complete the payments of that outage. */
     boolean isQuorumSteady(Instant now) {
         return hasQuorum

@@ -1,5 +1,6 @@
 package io.timecoin.node.core.finality;
 
+import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.core.peers.MessageRelay;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.Finality;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * quorum, and only voters need any. Late approvals still count, because clients see their number.
  */
 final class SurplusClaims {
-    /** A batch of each voter is verified this often regardless, so that the status shows a slow one as approving. */
+    /** Claims of each voter are verified this often regardless, so that the status shows a slow one as voting. */
     private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
 
     private final Finality finality;
@@ -35,7 +36,10 @@ final class SurplusClaims {
                 && !relay.isWanted(batch.voter());
     }
 
-    void verified(PublicKey voter, Instant now) {
-        lastVerified.put(voter, now);
+    /** Notes a verified batch. Approvals do not count, or those of a slow voter would hide all its claims. */
+    void verified(ApprovalBatch batch, Instant now) {
+        if (!batch.claims().isEmpty()) {
+            lastVerified.put(batch.voter(), now);
+        }
     }
 }

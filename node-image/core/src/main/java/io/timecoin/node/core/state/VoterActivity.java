@@ -35,6 +35,7 @@ public final class VoterActivity {
     private final SortedMap<PublicKey, Instant> heartbeats = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> approvals = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> probes = new TreeMap<>();
+    private final SortedMap<PublicKey, Instant> claims = new TreeMap<>();
     private final SortedMap<PublicKey, Long> approvedSets = new TreeMap<>();
     private final SortedMap<PublicKey, Approval> newestApprovals = new TreeMap<>();
 
@@ -72,6 +73,9 @@ public final class VoterActivity {
         }
         at.ifPresent(now -> newestApprovals.put(batch.voter(), new Approval(batch.set(), now)));
         approvedSets.merge(batch.voter(), batch.set(), Math::max);
+        if (!batch.claims().isEmpty()) {
+            at.ifPresent(now -> claims.put(batch.voter(), now));
+        }
         boolean hasProbe = batch.txids().contains(ApprovalProbe.TXID);
         if (hasProbe) {
             at.ifPresent(now -> probes.put(batch.voter(), now));
@@ -157,7 +161,8 @@ public final class VoterActivity {
                 ledHeights.getOrDefault(key, 0L),
                 last(signsOfLife, key),
                 last(approvals, key),
-                last(probes, key));
+                last(probes, key),
+                last(claims, key));
     }
 
     private static Optional<Instant> last(SortedMap<PublicKey, Instant> times, PublicKey member) {
