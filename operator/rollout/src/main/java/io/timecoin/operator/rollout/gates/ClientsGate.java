@@ -39,18 +39,20 @@ final class ClientsGate implements Gate {
             return Verdict.pass();
         }
         // Kubernetes takes a minute or two to show a Pod a new token, so a refusal has until the deadline.
-        return isRefusedOnStable(context)
+        return isRefusedByOthers(context, name)
                 ? new Verdict.Blocked(
-                        "no client token works on %s, nor on masternodes without the change; if that lasts, correct the tokens"
+                        "no client token works on %s, nor on other masternodes; if that lasts, correct the tokens"
                                 .formatted(name))
                 : Verdict.fail(name + " refuses the client token");
     }
 
-    private static boolean isRefusedOnStable(GateContext context) {
+    /** Whether a masternode that lacks the change, or has accepted a token with it, refuses them too. */
+    private static boolean isRefusedByOthers(GateContext context, String name) {
         ClientDemands demands = context.demands().clients();
         return context.network()
                 .has(other ->
-                        !other.runs(context.target().id())
+                        (!context.isNew(other) || context.isFinalGate())
+                                && !other.name().equals(name)
                                 && Optional.ofNullable(demands.expected().get(other.pool()))
                                         .filter(ServedClients::acceptsToken)
                                         .isPresent()

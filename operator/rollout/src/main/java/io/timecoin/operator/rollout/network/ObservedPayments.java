@@ -61,6 +61,7 @@ public final class ObservedPayments {
         ownVoters.forEach(voter -> reached.put(voter.nodeId(), votersReached(voter)));
         answers.forEach(this::addVotes);
         answers.forEach(witness -> addMisses(witness, quorum));
+        ownVoters.forEach(this::addWait);
         pendingSince = findPending(ownVoters, externalVoters, quorum);
         behindPending = pendingSince.map(since -> blame(since, externalVoters, quorum)).orElse(Set.of());
     }
@@ -70,7 +71,7 @@ public final class ObservedPayments {
         return pendingSince.isPresent();
     }
 
-    /** Whether payments have lately become final without this voter, and it has yet to show that it takes part. */
+    /** Whether payments have lately flowed, and this voter has yet to show that it takes part. */
     public boolean isInDoubt(NodeStatus voter) {
         return doubted.contains(voter.nodeId());
     }
@@ -119,12 +120,37 @@ public final class ObservedPayments {
                                 .plus(MARGIN);
                 int misses = (int) payments.stream().filter(since::isBefore).count();
                 missed.merge(voter.nodeId(), misses, Math::max);
-                if (misses > (voted.isAfter(connected.plus(MARGIN)) && payments.size() > 1 ? TOLERATED_MISSES : 0)
-                        && clockOf(witness).isBefore(payments.getLast().plus(DOUBT_PER_MISS.multipliedBy(misses)))) {
+                boolean hasVoted = voted.isAfter(connected.plus(MARGIN)) || holdsBack(voter);
+                int tolerated = Math.min(TOLERATED_MISSES, payments.size() - 1);
+                Instant flowEnds = payments.getLast().plus(DOUBT_PER_MISS.multipliedBy(Math.max(1, misses)));
+                if ((!hasVoted || misses > tolerated) && clockOf(witness).isBefore(flowEnds)) {
                     doubted.add(voter.nodeId());
                 }
             }
         }
+    }
+
+    /** Where nothing becomes final, a silent voter is in doubt until the wait has lasted long enough to be a fault. */
+    private void addWait(NodeStatus witness) {
+        witness.payments()
+                .flow()
+                .flatMap(PaymentFlow::pendingSince)
+                .filter(since -> clockOf(witness).isBefore(since.plus(PENDING_LIMIT).plus(MARGIN)))
+                .ifPresent(since ->
+                        voters.values().stream()
+                                .filter(voter ->
+                                        voters.size() > 1
+                                                && voter.payments().approves()
+                                                && !holdsBack(voter)
+                                                && !hasOpenLocks(voter))
+                                .map(NodeStatus::nodeId)
+                                .filter(id -> !hasVotedSince(id, since.minus(MARGIN)))
+                                .forEach(doubted::add));
+    }
+
+    private boolean hasVotedSince(String voter, Instant time) {
+        return Stream.of(true, false)
+                .anyMatch(group -> lastVotes.getOrDefault(new Witnesses(voter, group), Instant.MIN).isAfter(time));
     }
 
     /**
@@ -188,14 +214,7 @@ public final class ObservedPayments {
     /** If the voters that are silent cannot explain it, as when all claim and too few approve, any may be at fault. */
     private Set<String> blame(Instant since, int externalVoters, Quorum quorum) {
         Set<String> silent =
-                voters.keySet().stream()
-                        .filter(id ->
-                                Stream.of(true, false)
-                                        .noneMatch(group ->
-                                                lastVotes
-                                                        .getOrDefault(new Witnesses(id, group), Instant.MIN)
-                                                        .isAfter(since)))
-                        .collect(Collectors.toSet());
+                voters.keySet().stream().filter(id -> !hasVotedSince(id, since)).collect(Collectors.toSet());
         if (externalVoters > 0) {
             return voters.size() > 1 ? silent : Set.of();
         }
@@ -213,6 +232,10 @@ public final class ObservedPayments {
 
     private static boolean hasOpenLocks(NodeStatus node) {
         return node.rules().locks().open() > 0;
+    }
+
+    private static boolean holdsBack(NodeStatus voter) {
+        return heldBackAt(voter).filter(at -> clockOf(voter).isBefore(at.plus(MARGIN))).isPresent();
     }
 
     private static Optional<Instant> heldBackAt(NodeStatus voter) {
