@@ -66,11 +66,11 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
-  # Jobs run the preflight of a rollout, repairs and restores.
+  # Jobs run the preflight of a rollout, rollout.gates.job, repairs and restores.
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [get, create, delete]
-  # spec.backup
+  # spec.backup. rollout.gates.job needs only get.
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, create, patch, delete]

@@ -20,6 +20,7 @@ import io.timecoin.operator.controller.identity.KeySecrets;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.identity.Provenance;
 import io.timecoin.operator.controller.jobs.BackupRestore;
+import io.timecoin.operator.controller.jobs.ClusterUserChecks;
 import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
@@ -40,8 +41,10 @@ import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
+import io.timecoin.operator.rollout.network.CheckJobResult;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.network.UserChecks;
 import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.status.ConditionReason;
@@ -66,7 +69,8 @@ import org.slf4j.LoggerFactory;
  *       restore.
  *   <li>Preflight: run the Jobs that the stored status waits for.
  *   <li>Observe: read the Pods and StatefulSets, poll each masternode's status, tell new processes their claim, and fit
- *       the disruption budgets to the result.
+ *       the disruption budgets to the result. During a rollout, call the masternodes as a client, and run the user's
+ *       Job.
  *   <li>Expand volumes: grow the claims to the size of the spec, as far as the observed masternodes allow.
  *   <li>Decide: {@link Rollout#decide} computes the next status and a list of actions, without any I/O.
  *   <li>Maintain: run the repair Job and look up the collateral, and add both to that status.
@@ -165,7 +169,8 @@ final class Reconciliation {
         history().requireSource(members);
         List<ConditionResult> auxiliary = prepareOtherObjects(members);
         Map<String, PreflightResult> checked = preflight.run(status.stored());
-        Observation observed = observe(members).withPreflight(checked);
+        Observation polled = observe(members).withPreflight(checked);
+        Observation observed = polled.withUserChecks(userChecks().run(status.stored(), polled));
         history().record(observed);
         new Budgets(network, cluster, applier).apply(members, observed);
         auxiliary.addFirst(auxiliary().reconcileVolumes(classes, observed));
@@ -307,6 +312,7 @@ final class Reconciliation {
         }
         checkpoint.save(decision.status());
         preflight.removeEnded(previous, decision.status());
+        userChecks().removeAbandoned(previous, decision.status());
         return true;
     }
 
@@ -335,6 +341,10 @@ final class Reconciliation {
     private StatefulSetManager statefulSets(NetworkMembers members) {
         return new StatefulSetManager(
                 network, members, cluster, applier, revisions, new VolumeClaims(network, cluster, classes));
+    }
+
+    private ClusterUserChecks userChecks() {
+        return new ClusterUserChecks(network, cluster, applier, operator.observer(), operator.nodes().clients());
     }
 
     private ClusterHistory history() {
@@ -383,7 +393,10 @@ final class Reconciliation {
             return stored;
         }
         NetworkMembers members = identities.readWithoutChecks();
-        Observation observed = poll(members).withPreflight(Map.of());
+        Observation observed =
+                poll(members)
+                        .withPreflight(Map.of())
+                        .withUserChecks(new UserChecks(Map.of(), new CheckJobResult.Pending()));
         keepBudgets(members, observed);
         Instant now = operator.clock().instant();
         TimeNetworkStatus fresh = Rollout.decide(resolved(members), observed, stored, now).status();

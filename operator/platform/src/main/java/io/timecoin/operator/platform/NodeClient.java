@@ -37,6 +37,7 @@ public final class NodeClient implements AutoCloseable {
     private final HttpClient http;
     private final Duration patience;
     private final Clock clock;
+    private final ClientProbe clients;
 
     /** Creates a client that waits for {@link #TIMEOUT}. */
     public NodeClient(Clock clock) {
@@ -50,6 +51,12 @@ public final class NodeClient implements AutoCloseable {
         this.http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(patience).build();
         this.patience = patience;
         this.clock = clock;
+        this.clients = new ClientProbe(http, clock);
+    }
+
+    /** Returns the probe of the clients gate, which shares this client's connections. */
+    public ClientProbe clients() {
+        return clients;
     }
 
     /**

@@ -130,17 +130,17 @@ final class JobOutcome {
         return pods.stream()
                 .filter(pod -> isInPhase(pod, "Pending"))
                 .flatMap(JobOutcome::containers)
-                .flatMap(container ->
-                        Stream.ofNullable(container.getState().getWaiting())
-                                .filter(waiting ->
-                                        waiting.getReason() != null && START_FAILURES.contains(waiting.getReason()))
-                                .map(waiting ->
-                                        "container %s cannot start: %s: %s"
-                                                .formatted(
-                                                        container.getName(),
-                                                        waiting.getReason(),
-                                                        waiting.getMessage())))
+                .flatMap(container -> startFailure(container).stream())
                 .findFirst();
+    }
+
+    /** Returns why this container cannot start. */
+    static Optional<String> startFailure(ContainerStatus container) {
+        return Optional.ofNullable(container.getState().getWaiting())
+                .filter(waiting -> waiting.getReason() != null && START_FAILURES.contains(waiting.getReason()))
+                .map(waiting ->
+                        "container %s cannot start: %s: %s"
+                                .formatted(container.getName(), waiting.getReason(), waiting.getMessage()));
     }
 
     /** Returns why a Job's Pod is refused or has no host. Either may pass, and the Job does not fail for it. */

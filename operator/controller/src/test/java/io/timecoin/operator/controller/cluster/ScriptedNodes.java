@@ -19,6 +19,8 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import io.timecoin.operator.rollout.simulation.FakeNetwork;
+import io.timecoin.stub.StubServer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -277,6 +279,13 @@ final class ScriptedNodes implements AutoCloseable {
     }
 
     private void call(HttpExchange exchange) throws IOException {
+        byte[] request = exchange.getRequestBody().readAllBytes();
+        if (request.length > 0 && request[0] == '[') {
+            // The clients gate sends the only batches, and reads only the IDs and errors of their answers.
+            StubServer.respond(exchange, 200, new String(request, StandardCharsets.UTF_8));
+            return;
+        }
+        exchange.setStreams(new ByteArrayInputStream(request), null);
         Optional<ScriptedChain> asked;
         synchronized (this) {
             asked = chain;
