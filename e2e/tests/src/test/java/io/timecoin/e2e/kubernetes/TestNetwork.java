@@ -142,6 +142,12 @@ final class TestNetwork implements Reportable {
                 .formatted(name, namespace, pool);
     }
 
+    /** The same network with the default block interval and gates. */
+    String yamlWithDefaults() {
+        String yaml = yaml("Delete").replace("blockInterval: 4s, ", "");
+        return yaml.substring(0, yaml.indexOf("  rollout:"));
+    }
+
     void apply(String yaml) {
         cluster.client()
                 .resource(TimeNetworkCodec.parse(yaml))
