@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /**
  * Runs the user's own check, {@code rollout.gates.job}, after the first wave and its soak, and at the end
- * (rollout-reference.md, Your own check). The platform runs the Job that the stored status asks for, so a restarted
+ * (user-gates.md, Your own check). The platform runs the Job that the stored status asks for, so a restarted
  * operator finds it again. The other gates keep running meanwhile, and its result counts only while they pass.
  */
 public final class CheckJob {

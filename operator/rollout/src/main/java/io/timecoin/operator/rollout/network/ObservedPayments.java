@@ -3,7 +3,6 @@ package io.timecoin.operator.rollout.network;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.PaymentFlow;
-import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -19,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells which voters take no part in real payments, from what the other nodes have seen (rollout-reference.md,
+ * Tells which voters take no part in real payments, from what the other nodes have seen (user-gates.md,
  * Payments). The probe cannot show that, because it claims, locks and stores nothing.
  *
  * <p>Only payments that became final count as missed, so rivals, frozen coins and junk count against nobody. Once too
@@ -79,7 +78,7 @@ public final class ObservedPayments {
     /** Returns the proof that a voter which claims to approve payments does not, as a sentence fragment about it. */
     public Optional<String> faultOf(NodeStatus voter) {
         if (behindPending.contains(voter.nodeId())) {
-            return Optional.of("leaves valid payments pending for more than " + MessageText.of(PENDING_LIMIT));
+            return Optional.of("leaves valid payments pending for more than %d s".formatted(PENDING_LIMIT.toSeconds()));
         }
         // An older release does not say when it last had a reason to hold back.
         return voter.payments().flow().isPresent() && missed.getOrDefault(voter.nodeId(), 0) >= PaymentFlow.KEPT_SECONDS

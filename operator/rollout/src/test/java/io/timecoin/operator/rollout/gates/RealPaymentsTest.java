@@ -102,7 +102,7 @@ class RealPaymentsTest extends GateFixture {
             OTHERS.forEach(witness -> saw(witness, name, "lastClaim"));
             holdsLocks(name);
         }
-        assertFailsPermanently("payments: gold-0 leaves valid payments pending for more than 30s");
+        assertFailsPermanently("payments: gold-0 leaves valid payments pending for more than 30 s");
 
         holdsLocks("gold-0");
         flow("free-0", flow -> flow.put("heldBackAt", now.minusSeconds(5).toString()));
