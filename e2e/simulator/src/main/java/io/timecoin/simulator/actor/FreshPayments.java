@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
 /** Signs ordinary payments of coins that nobody else spends, so that no earlier lock stands in their way. */
 public final class FreshPayments {
     private static final String NAME = "fresh payer";
-    private static final int COINS = 120;
+    private static final int COINS = 140;
 
     /** The coins that a run keeps for its final checks. */
-    private static final int RESERVE = 40;
+    private static final int RESERVE = 60;
 
     private static final long COIN = 1_200_000_000;
 

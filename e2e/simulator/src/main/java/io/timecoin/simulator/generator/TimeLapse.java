@@ -106,6 +106,13 @@ public final class TimeLapse {
         }
     }
 
+    /** Sleeps until the first slot after this time has passed, and lets the chain catch up. */
+    public void sleepPast(Duration length) {
+        Instant slot = network.genesis().schedule().slotAfter(network.now().plus(length));
+        network.time().sleep(Duration.between(network.now(), slot));
+        network.poll(BEFORE_SETTLING, () -> network.reached(network.due()), "the chain catches up");
+    }
+
     public void liveThroughTenMinutes() {
         stayAwakeDuring(() -> network.run(STRETCHES.getFirst().length()));
         simulation.reached(Situation.QUIET_TEN_MINUTES);

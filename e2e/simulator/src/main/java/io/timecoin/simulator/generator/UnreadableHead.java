@@ -1,8 +1,7 @@
 package io.timecoin.simulator.generator;
 
-import io.timecoin.node.chain.ChainState;
-import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.wire.ConnectionMessage;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.check.Simulation;
@@ -15,7 +14,8 @@ import java.util.List;
 
 /**
  * Repairs a voter whose head is unreadable, on a healthy chain that extra blocks have taken far beyond the number of
- * its slot. The height that the clock gives is then below the old head.
+ * its slot. The height that the clock gives is then below the old head. So is the signing record, because the voter has
+ * synced those blocks, and approved a payment before its next vote.
  */
 public record UnreadableHead(
         Simulation simulation, VirtualNetwork network, FreshPayments fresh, VoterProgress progress) {
@@ -24,35 +24,43 @@ public record UnreadableHead(
 
     private static final Duration BLOCK_WITHIN = Duration.ofMinutes(1);
 
+    /** Voters that have just slept ask to settle only after their next heartbeats. */
+    private static final Duration SETTLED_WITHIN = Duration.ofMinutes(3);
+
     /** Time to sync, and to approve a payment if nothing keeps the voter from that. */
     private static final Duration STEP = Duration.ofSeconds(3);
 
-    /** Restores the voter to just below its old head, and offers it a payment before its peers are heard. */
+    /** Restores the voter to below a closing block, and offers it a payment before its peers are heard. */
     public void repair(VirtualNode voter) {
-        while (extraBlocks() < EXTRA_BLOCKS) {
+        voter.crash();
+
+        for (int block = 0; block < EXTRA_BLOCKS; block++) {
             long next = network.height() + 1;
-            progress.honestVoters().forEach(node -> node.deliver(new NodeEvent.SlotRequested(next)));
+            progress.honestVoters()
+                    .filter(VirtualNode::isUp)
+                    .forEach(node -> node.deliver(new NodeEvent.SlotRequested(next)));
             network.awaitHeight(BLOCK_WITHIN, next, "a requested block");
         }
-        VirtualDisk older = voter.disk().snapshot();
-        progress.payOnce();
-        network.run(Schedule.EXTRA_BLOCK_GAP.multipliedBy(3));
+        VirtualDisk older = network.highest().disk().snapshot();
+        long set = older.membership().number();
+        fresh.freeze();
+        network.runUntil(() -> network.highest().disk().membership().number() > set, SETTLED_WITHIN);
+        network.start(voter);
+        network.poll(
+                BLOCK_WITHIN,
+                () -> voter.core().finality().obstacles().isEmpty() && voter.height() == network.height(),
+                voter + " has synced");
+        Hash txid = fresh.submitTo(network.up()).txid();
+        network.runUntil(() -> simulation.history().of(voter).hasApproved(txid), STEP);
         voter.crash();
         voter.disk().damageHead();
         simulation.restore(voter, older);
         network.conditions().drop((_, to, message) -> to == voter && !(message instanceof ConnectionMessage));
         network.start(voter);
         network.run(STEP);
-        if (fresh.hasSpareCoins()) {
-            fresh.submitTo(List.of(voter));
-        }
+        fresh.submitTo(List.of(voter));
         network.run(STEP);
         network.conditions().stopDropping();
         simulation.reached(Situation.UNREADABLE_HEAD);
-    }
-
-    private long extraBlocks() {
-        ChainState head = network.highest().disk().head();
-        return head.height() - network.genesis().schedule().slotNumber(head.time());
     }
 }

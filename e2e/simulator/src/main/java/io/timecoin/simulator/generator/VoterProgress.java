@@ -138,11 +138,9 @@ public final class VoterProgress {
 
     /** Requires that a final payment gets an extra block, and waits for no slot. */
     public void requirePromptBlock() {
-        if (payments.hasSpareCoins()) {
-            Hash txid = payments.submitTo(honestVoters().toList()).txid();
-            DecidedChain chain = simulation.history().chain();
-            network.poll(READY_WITHIN, () -> chain.heightOf(txid).isPresent(), "a final payment gets an extra block");
-        }
+        Hash txid = payments.submitTo(honestVoters().toList()).txid();
+        DecidedChain chain = simulation.history().chain();
+        network.poll(READY_WITHIN, () -> chain.heightOf(txid).isPresent(), "a final payment gets an extra block");
     }
 
     /** Switches a voter off for good, and requires that it loses its seat soon after its owner has given it up. */

@@ -542,11 +542,13 @@ final class GeneratedScenario {
             abuseTurns(new FaultyLeader(simulation, network, liar));
         }
         VirtualNode last = progress.honestVoters().toList().getLast();
-        if (has(Feature.REPAIRS) && !liar.isByzantine() && last != roles.archive() && network.members().faulty() > 0) {
+        boolean sparesOne = network.members().faulty() > (liar.isByzantine() ? 1 : 0);
+        if (has(Feature.REPAIRS) && sparesOne && last != roles.archive()) {
+            time.sleepPast(setup.settleTimes().interval());
             time.stayAwakeDuring(() -> new UnreadableHead(simulation, network, fresh, progress).repair(last));
             progress.requireApprovals();
         }
-        if (has(Feature.OUTAGES) && chain.admission() != AdmissionRule.CLOSED && !liar.isByzantine()) {
+        if (chain.admission() != AdmissionRule.CLOSED && sparesOne) {
             time.stayAwakeDuring(() -> progress.requireUnseating(last));
         }
     }
@@ -555,6 +557,8 @@ final class GeneratedScenario {
         time.stayAwakeDuring(() -> {
             leader.keepTurn();
             leader.proposeAheadOfSlot();
+            // Only then do the voters support a settlement.
+            time.sleepPast(setup.settleTimes().interval());
             if (network.members().size() == SMALL_NETWORK) {
                 leader.pauseOnEachTurn();
             } else {

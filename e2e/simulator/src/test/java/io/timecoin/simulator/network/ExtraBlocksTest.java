@@ -8,6 +8,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.wire.ConsensusMessage;
@@ -310,6 +311,8 @@ class ExtraBlocksTest {
 
     @Test
     void aVoterWhoseHeadWasUnreadableWaitsForASlotAndNotForAHeight() {
+        SettleTimes soon = new SettleTimes(Duration.ofSeconds(4), INTERVAL);
+        network.nodes().forEach(node -> node.config().configure(node.config().rules().withSettleTimes(soon)));
         start();
         VirtualNode node = network.node(3);
         FreshPayments fresh = new FreshPayments(network, spender());
@@ -319,6 +322,7 @@ class ExtraBlocksTest {
         new UnreadableHead(simulation, network, fresh, progress).repair(node);
 
         network.run(MINUTE);
+        assertThat(node.disk().membership().number()).as("it has replayed a closing block").isPositive();
         Instant slot = network.genesis().schedule().latestPossibleSlot(repaired);
         assertThat(node.status().readiness().reason()).endsWith("counts again soon after the block of " + slot);
         network.time().sleep(Duration.between(network.now(), slot));

@@ -44,7 +44,8 @@ final class ExtraBlockDefects {
                                     "hasPayments",
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
-                                    "a final payment gets an extra block"),
+                                    "a final payment gets an extra block",
+                                    73),
                             Feature.NEW_RULES,
                             Feature.EXTRA_BLOCKS),
                     new Planted(
@@ -95,10 +96,11 @@ final class ExtraBlockDefects {
                                     "hasBeenGone",
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
-                                    "named as lost is unseated"),
+                                    "named as lost is unseated",
+                                    55),
                             Feature.NEW_RULES,
                             Feature.EXTRA_BLOCKS,
-                            Feature.OUTAGES));
+                            Feature.MEMBERSHIP_CHANGES));
 
     private ExtraBlockDefects() {}
 }
