@@ -134,7 +134,7 @@ class FrozenCoinsIT {
 
         apply(rivals, false);
 
-        Eventually.await("rule set 4", () -> rules().inForce() == 4 && rules().contestedPayments().isEmpty());
+        Eventually.await("rule set 4", () -> rules().inForce() >= 4 && rules().contestedPayments().isEmpty());
     }
 
     private void replaceAVoter(List<String> forgotten) {

@@ -10,6 +10,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ExtensionMessage;
@@ -343,6 +344,27 @@ class ExtraBlocksTest {
         network.awaitHeight(SOON, activation, "all have that block");
         request(network.node(0));
         network.awaitHeight(SOON, activation + 1, "an extra block");
+    }
+
+    @Test
+    void aStoredChainThatIsTwoSlotsAheadGoesOnAndActivatesRuleSet5() {
+        network = network(4, MINUTE, RuleSet.FOURTH);
+        network.run(SOON);
+        network.nodes().forEach(node -> node.config().configure(RuleSettings.agreeingAfter(Duration.ZERO)));
+        ChainGenerator.write(network, network.nodes(), network.due() + 2);
+        long stored = network.height();
+        network.startAll();
+        network.nodes().forEach(VirtualNode::finalizeUpgrade);
+        Transaction payment = payments().getFirst();
+        network.run(SOON);
+        assertThat(network.nodes()).allMatch(node -> node.status().counts());
+
+        network.node(0).submit(payment);
+        network.runUntil(() -> network.height() > stored, MINUTE.multipliedBy(4));
+
+        assertThat(network.now()).isAfterOrEqualTo(network.genesis().schedule().slot(stored + 1));
+        assertThat(block(stored + 1).transactions()).contains(payment);
+        assertThat(network.hasExtraBlocks()).isTrue();
     }
 
     @Test

@@ -99,6 +99,12 @@ public final class SignedChain {
         return new SignedChain(stubs, stubs::signer, AdmissionRule.FREE, first);
     }
 
+    /** Like {@link #stubbed()}, with a slot every 30 s. Its payments and motions take extra blocks where they fit. */
+    static SignedChain withExtraBlocks() {
+        StubSignatures stubs = new StubSignatures();
+        return new SignedChain(stubs, stubs::signer, AdmissionRule.FREE, RuleSet.NEWEST, 30);
+    }
+
     /** Like {@link #stubbed}, for a chain that admits nobody. */
     static SignedChain closed(RuleSet first) {
         StubSignatures stubs = new StubSignatures();
@@ -131,6 +137,15 @@ public final class SignedChain {
 
     private SignedChain(
             SignatureVerifier signatures, Function<String, Signer> keys, AdmissionRule admission, RuleSet first) {
+        this(signatures, keys, admission, first, 2);
+    }
+
+    private SignedChain(
+            SignatureVerifier signatures,
+            Function<String, Signer> keys,
+            AdmissionRule admission,
+            RuleSet first,
+            int intervalSeconds) {
         rules = first;
         this.signatures = signatures;
         this.keys = keys;
@@ -139,7 +154,7 @@ public final class SignedChain {
                 new Genesis(
                         "signed",
                         NetworkType.TESTNET,
-                        2,
+                        intervalSeconds,
                         1_764_547_200,
                         admission,
                         first,
@@ -308,7 +323,7 @@ public final class SignedChain {
     public SignedChain activate(RuleSet wanted) {
         while (rules != wanted) {
             rules = rules.next().orElseThrow();
-            if (rules.hasClaims()) {
+            if (rules == RuleSet.FOURTH) {
                 settle();
             } else {
                 next(Optional.empty(), List.of());
@@ -367,7 +382,13 @@ public final class SignedChain {
         }
         Block block =
                 BlockBuilder.next(
-                        genesis, head, membership, new BlockTerms(rules, motion), spends, FEE * spends.size());
+                        genesis,
+                        head,
+                        membership,
+                        genesis.schedule().soonestAfter(head.time(), rules),
+                        new BlockTerms(rules, motion),
+                        spends,
+                        FEE * spends.size());
         append(block, 0, membership.set().members());
     }
 
