@@ -17,10 +17,16 @@ public final class FailedClosings {
     private static final Duration FIRST_PAUSE =
             Schedule.EXTRA_BLOCK_GAP.multipliedBy(ProposalBackoff.FIRST_BLOCKS).dividedBy(2);
 
-    /** A motion that fails says nothing about the leader's others, and a voter supports only a few. */
+    /**
+     * A leader's pauses for all motions together are this much shorter. They stop one that takes turns among several
+     * motions, and hardly delay an honest one whose other motion lacks a quorum.
+     */
+    private static final int LEADER_DIVISOR = 8;
+
     private record Attempt(PublicKey leader, BlockTerms terms) {}
 
     private final Backoff<Attempt> attempts;
+    private final Backoff<PublicKey> leaders;
 
     /** The block that began the pause of the current height. */
     private Optional<Attempt> cause = Optional.empty();
@@ -28,13 +34,15 @@ public final class FailedClosings {
     /** Creates a limit that distrusts a leader for {@code longest} at most. */
     public FailedClosings(Duration longest) {
         this.attempts = new Backoff<>(longest);
+        this.leaders = new Backoff<>(longest.dividedBy(LEADER_DIVISOR));
     }
 
     /** Whether this voter pauses for the leader's closing block. A further block of the same height costs nothing. */
     public boolean admit(PublicKey leader, BlockTerms terms, Instant now) {
         cause =
-                cause.or(
-                        () -> Optional.of(new Attempt(leader, terms)).filter(attempt -> attempts.allows(attempt, now)));
+                cause.or(() ->
+                        Optional.of(new Attempt(leader, terms))
+                                .filter(attempt -> attempts.allows(attempt, now) && leaders.allows(leader, now)));
         return cause.isPresent();
     }
 
@@ -42,8 +50,12 @@ public final class FailedClosings {
     public void decided(boolean hasClosed, Instant now) {
         if (hasClosed) {
             attempts.clear();
+            leaders.clear();
         } else {
-            cause.ifPresent(attempt -> attempts.start(attempt, FIRST_PAUSE, now));
+            cause.ifPresent(attempt -> {
+                attempts.start(attempt, FIRST_PAUSE, now);
+                leaders.start(attempt.leader(), FIRST_PAUSE.dividedBy(LEADER_DIVISOR), now);
+            });
         }
         cause = Optional.empty();
     }
