@@ -3,7 +3,6 @@ package io.timecoin.e2e;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.crds.v1alpha1.status.EarlyBlockStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * With a long block interval, an upgrade waits for one block in its first wave, and for none in the others. By default
- * it asks for its blocks early.
+ * it requests an extra block for each wave.
  */
 class FirstBlockIT {
     /**
@@ -73,9 +72,8 @@ class FirstBlockIT {
         }
     }
 
-    /** Waiting for the slots would leave the next block at most one interval away. */
     @Test
-    void byDefaultBothBlocksComeEarlyAndTheRollbackStaysPossible() throws IOException {
+    void byDefaultEveryWaveGetsAnExtraBlockAndTheUpgradeIsOnProbation() throws IOException {
         timenet.up(manifest(Duration.ofMinutes(10), "{}")).succeeded();
         long before = height();
 
@@ -83,13 +81,11 @@ class FirstBlockIT {
 
         TimeNetworkStatus status = new NetworkFolder(timenet.stateFolder()).status();
         NodeStatus.Chain chain = byStart().getFirst().chain();
-        Instant head = chain.headTime().orElseThrow();
         assertThat(byStart()).extracting(NodeStatus::version).containsOnly(VERSION);
-        assertThat(chain.height()).isGreaterThanOrEqualTo(before + 2);
+        assertThat(chain.height()).isGreaterThanOrEqualTo(before + nodes.size());
         assertThat(chain.missedSlots()).isZero();
-        assertThat(head).isBetween(Instant.now(), Instant.now().plus(Duration.ofMinutes(20)));
-        assertThat(requireNonNull(status.chain()).earlyBlock())
-                .isEqualTo(new EarlyBlockStatus(chain.height(), head.plus(Duration.ofMinutes(10))));
+        assertThat(chain.headTime().orElseThrow()).isBefore(Instant.now());
+        assertThat(requireNonNull(status.stable()).fallback()).isPresent();
         assertThat(requireNonNull(status.rollout()).finalizedAt()).isNull();
     }
 

@@ -301,6 +301,7 @@ class FrozenCoinsIT {
                     - {name: free, tier: Free, replicas: 2, env: %4$s}
                     - {name: successor, tier: Bronze, replicas: %5$d, env: %4$s}
                   rollout:
+                    probation: 0s
                     gates:
                       handshakes: {stableFor: 4s}
                       interval: 1s

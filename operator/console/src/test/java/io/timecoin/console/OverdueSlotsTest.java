@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
-import io.timecoin.crds.v1alpha1.status.EarlyBlockStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.io.IOException;
 import java.time.Clock;
@@ -31,13 +30,13 @@ class OverdueSlotsTest {
         "False, QuorumLost,    12:40, 1",
         "False, BlocksStopped, 13:05, 3"
     })
-    void theGapAfterAnEarlyBlockIsNoMissedSlot(String advancing, String reason, String now, long overdue)
+    void aChainThatIsAheadMissesNoSlot(String advancing, String reason, String now, long overdue)
             throws IOException {
         network.status =
                 TimeNetworkStatus.builder()
                         .chain(
                                 ChainStatus.ofHead(43, null, at("12:20"), at("12:02"), 4, 3, null, 0)
-                                        .withEarlyBlocks(new EarlyBlockStatus(43, at("12:30")), true))
+                                        )
                         .conditions(
                                 List.of(
                                         new ConditionBuilder()

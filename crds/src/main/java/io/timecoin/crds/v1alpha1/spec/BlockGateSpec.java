@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @ApiBlock
 public record BlockGateSpec(
         @JsonPropertyDescription(
-                        "When to require new blocks. Auto: after every wave if the block interval is at most one minute, otherwise until a voter with the change has signed a block, and after the last wave.")
+                        "When to require new blocks. Auto: on a chain with extra blocks, each wave signs one, and minAdvance applies at the end. Otherwise after every wave if the block interval is at most one minute, or else until a voter with the change has signed a block, and after the last wave.")
                 @Default("Auto")
                 BlockGateTiming when,
         @JsonPropertyDescription("Number of blocks by which the chain must advance after the wave is ready.")
@@ -25,7 +25,7 @@ public record BlockGateSpec(
         @JsonPropertyDescription("Whether each upgraded masternode must be seen to sign a block.") @Default("true")
                 Boolean signedByUpgraded,
         @JsonPropertyDescription(
-                        "Whether the voters decide a block before its slot if a rollout waits only for that block. The chain gets at most two slots ahead, so the following block can take three intervals. Never with other owners' voters, a block interval under a minute, or nodes before 1.7.0. Default: true on a Testnet, false on a Mainnet.")
+                        "Whether the operator requests an extra block whenever a rollout, a registration or a voter lacks only a block. False waits for scheduled blocks. Extra blocks need rule set 5 and a block interval above 10 seconds. Default: true.")
                 @Nullable Boolean early) {
 
     /** The value used when the field is omitted. */

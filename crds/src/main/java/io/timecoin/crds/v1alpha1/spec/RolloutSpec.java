@@ -84,7 +84,17 @@ public record RolloutSpec(
         @JsonPropertyDescription(
                         "Automatic: continue after the soak. Manual: hold at the canaries until timenet promote, or the annotation time-coin.io/promote, names the revision.")
                 @Default("Automatic")
-                Promotion promotion) {
+                Promotion promotion,
+        @JsonPropertyDescription(
+                        "How long the rollout holds after its first wave, or after its canaries. A longer soak wins. Rollbacks, returns to an earlier image and cures of a halt do not hold. Default: 5m on a Mainnet with extra blocks, otherwise 0s.")
+                @Size(max = TimeSpan.MAX_LENGTH)
+                @Pattern(TimeSpan.PATTERN)
+                @Nullable TimeSpan firstWaveSoak,
+        @JsonPropertyDescription(
+                        "How long a completed change is watched, and at least until a block has come on schedule. A fault that begins in that time fails it, as onFailure says, and the upgrade is finalized only afterwards. 0s turns that off. Default: 10m.")
+                @Size(max = TimeSpan.MAX_LENGTH)
+                @Pattern(TimeSpan.PATTERN)
+                @Nullable TimeSpan probation) {
 
     /** The value used when the field is omitted. */
     public static final RolloutSpec DEFAULT = Defaults.of(RolloutSpec.class);

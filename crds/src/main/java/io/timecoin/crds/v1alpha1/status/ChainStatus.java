@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record ChainStatus(
         @JsonPropertyDescription("Height of the newest block.") long height,
         @JsonPropertyDescription("Hash of the newest block.") @Nullable String headHash,
-        @JsonPropertyDescription("Slot time of the newest block.") @SchemaFrom(type = String.class)
+        @JsonPropertyDescription("Slot of the newest scheduled block. Extra blocks do not move it.") @SchemaFrom(type = String.class)
                 @Nullable Instant lastBlockTime,
         @JsonPropertyDescription("When the height was last seen to increase.") @SchemaFrom(type = String.class)
                 @Nullable Instant advancedAt,
@@ -36,10 +36,15 @@ public record ChainStatus(
                         "Present while the chain decides overdue slots. BlocksAdvancing says how long that takes.")
                 @Nullable CatchUpStatus catchUp,
         @JsonPropertyDescription(
-                        "Present from a rollout's request for a block before its slot until a block has come on schedule. No upgrade is finalized meanwhile.")
+                        "No longer set. Operator 1.7.0 recorded its request for a block before its slot.")
                 @Nullable EarlyBlockStatus earlyBlock,
-        @JsonPropertyDescription("Whether the releases of all nodes that answer support blocks before their slots.")
-                boolean earlyBlocksSupported) {
+        @JsonPropertyDescription("No longer set. Operator 1.7.0 recorded whether the nodes had early blocks.")
+                boolean earlyBlocksSupported,
+        @JsonPropertyDescription("Internal; do not rely on it. When lastBlockTime was last seen to change.")
+                @SchemaFrom(type = String.class) @Nullable Instant slotSeenAt,
+        @JsonPropertyDescription("Internal; do not rely on it. When a lost quorum returned, until the next block.")
+                @SchemaFrom(type = String.class) @Nullable Instant quorumRegainedAt) {
+
     public ChainStatus {
         masternodes = masternodes == null ? List.of() : List.copyOf(masternodes);
     }
@@ -64,8 +69,7 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock,
-                earlyBlocksSupported);
+                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
     }
 
     /** Returns a copy with these seats and this number of the network's registered masternodes. */
@@ -87,8 +91,7 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock,
-                earlyBlocksSupported);
+                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
     }
 
     /** Returns a copy with this start of a catch-up, or none. */
@@ -110,11 +113,20 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock,
-                earlyBlocksSupported);
+                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
     }
 
-    /** Returns a copy with this requested block, or none, and with what the nodes support. */
+    /** Returns a copy with these times of the last scheduled block and of the quorum's return. */
+    public ChainStatus withTimes(@Nullable Instant slotSeenAt, @Nullable Instant quorumRegainedAt) {
+        return new ChainStatus(height, headHash, lastBlockTime, advancedAt, members, quorum, quorumLostSince, missedSlots, join, live, outdated, masternodes, rules, registered, seats, catchUp, earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
+    }
+
+    /**
+     * Returns a copy with this requested block, or none, and with what the nodes support.
+     *
+     * @deprecated no block comes before its slot since 1.8.0
+     */
+    @Deprecated
     public ChainStatus withEarlyBlocks(@Nullable EarlyBlockStatus earlyBlock, boolean earlyBlocksSupported) {
         return new ChainStatus(
                 height,
@@ -133,13 +145,15 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock,
-                earlyBlocksSupported);
+                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
     }
 
     /**
      * Whether the newest block has this height and was seen before its slot. A request for it may have been refused.
+     *
+     * @deprecated no block comes before its slot since 1.8.0
      */
+    @Deprecated
     public boolean cameEarly(long requested) {
         return requested == height && advancedAt != null && lastBlockTime != null && advancedAt.isBefore(lastBlockTime);
     }
@@ -171,8 +185,7 @@ public record ChainStatus(
                 0,
                 null,
                 null,
-                null,
-                false);
+                null, false, null, null);
     }
 
     /** Returns the number of voters that count: the live ones, without those that only sign blocks. */

@@ -5,7 +5,7 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.time.Instant;
 
-/** The last block that a rollout has requested before its slot. */
+/** The last block that operator 1.7.0 requested before its slot. No later operator sets it. */
 @ApiBlock
 public record EarlyBlockStatus(
         @JsonPropertyDescription("Height of that block.") long height,

@@ -80,10 +80,7 @@ export const switchedOff = state => html`<span class="mark idle">${state}</span>
 
 /** The height, when the last block came, and when the next is due unless that is at once. */
 export function heightFact(name, {status: {chain}, nextSlot}) {
-  // The nodes may have refused the request.
-  const wasRequested = chain?.earlyBlock && chain.earlyBlock.height === chain.height;
-  const early = wasRequested && Date.parse(chain.advancedAt) < Date.parse(chain.lastBlockTime) ? " came early," : "";
-  const last = chain?.height > 0 && chain.advancedAt ? `last block${early} ${ago(chain.advancedAt)}` : "";
+  const last = chain?.height > 0 && chain.advancedAt ? `last block ${ago(chain.advancedAt)}` : "";
   const next = nextSlot && isAhead(nextSlot) ? `next due at ${clockTime(nextSlot)}` : "";
   return fact(name, html`<span id="height">${chain?.height ?? "–"}</span>`, [last, next].filter(part => part).join("; "));
 }

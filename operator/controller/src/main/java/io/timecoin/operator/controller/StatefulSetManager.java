@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller;
 
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -276,13 +277,20 @@ record StatefulSetManager(
             throws IncidentException {
         return new Inputs(
                 network.getMetadata().getUid(),
-                masternode,
-                revision,
-                claims.of(masternode, live),
+                masternode, pinned(masternode, revision), claims.of(masternode, live),
                 members.chain(),
                 isHibernated,
                 // An apply without it would remove the mark that the set was created with.
                 live.flatMap(set -> Labels.findAnnotation(set, Labels.VOLUME)));
+    }
+
+    private RevisionContent pinned(MasternodeIdentity masternode, RevisionContent revision) {
+        return Optional.ofNullable(network.getStatus()).map(TimeNetworkStatus::stable)
+                .filter(stable -> stable.build() != null && stable.build().pinned().contains(masternode.name()))
+                .filter(stable -> revisions.equivalentTo(revision.id(), masternode.pool()).contains(stable.revision()))
+                .map(StableRevision::build)
+                .map(build -> revision.pinnedTo(build.digest()))
+                .orElse(revision);
     }
 
     private StatefulSet statefulSet(Inputs inputs) {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller;
 
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,7 +50,8 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<Peer> others,
             List<String> endorsed,
             List<String> recoveries,
-            String forgotten,
+            List<String> lost,
+String forgotten,
             String logLevel,
             boolean hasHistory,
             List<MasternodeIdentity> masternodes,
@@ -88,7 +90,8 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                 network.getSpec().peers(),
                                 network.getSpec().endorse(),
                                 network.getSpec().acceptedRecoveries(),
-                                PaymentsToForget.render(network.getSpec()),
+                                LostVoter.ids(network.getSpec(), network.getStatus()),
+PaymentsToForget.render(network.getSpec()),
                                 LogLevelOverride.render(network.getSpec()),
                                 hasHistory,
                                 masternodes,

@@ -8,7 +8,6 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.operator.rollout.network.GenesisTime;
 import io.timecoin.operator.rollout.reconcile.SpecAddresses;
@@ -57,7 +56,7 @@ public final class GenesisFile {
                         interval,
                         GenesisTime.of(network.getSpec(), created).getEpochSecond(),
                         admission(chain),
-                        RuleSet.of(chain.firstRuleSetOrDefault()).orElseThrow(),
+                        FirstRuleSet.of(network.getSpec(), network.getStatus()),
                         masternodes.stream()
                                 .filter(keyed -> keyed.desired().pool().tier() != Tier.NONE)
                                 .map(keyed -> keyed.member(type))

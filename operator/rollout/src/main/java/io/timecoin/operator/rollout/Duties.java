@@ -1,15 +1,13 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.MovedTags;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EarlierOperators;
-import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
-import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.scaling.HibernationPlanner;
 import io.timecoin.operator.rollout.scaling.Scaling;
 import java.util.List;
@@ -49,7 +47,8 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
         HibernatedNodes hibernated = HibernationPlanner.plan(context);
         PartialDecision step =
                 rollout.act(recreations(rollout))
-                        .act(blockRequests(rollout))
+                        .act(BlockRequests.after(rollout, scaling))
+.act(MovedTags.replacements(context))
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
                         .followedBy(
@@ -57,11 +56,7 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
         return new Duties(scaling.status(), hibernated, step);
     }
 
-    private static List<Action.RequestBlock> blockRequests(PartialDecision rollout) {
-        return rollout.move() instanceof Move.Wait wait && wait.reason() == WaitReason.AWAITING_BLOCK
-                ? EarlyBlocks.request(rollout.context())
-                : List.of();
-    }
+    
 
     /** A wave that assigns a deleted masternode a revision creates it anyway. */
     private static List<Action.Recreate> recreations(PartialDecision rollout) {

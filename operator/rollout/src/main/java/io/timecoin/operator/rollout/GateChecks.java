@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.gates.ClientDemands;
 import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.gates.GateContext;
@@ -73,12 +74,10 @@ final class GateChecks {
     private static GateDemands demands(ReconcileContext context, Set<String> signers) {
         Map<String, Long> seenAt = context.input().processes().seenAt();
         if (!context.keeps(Safeguard.TRIALS)) {
-            return GateDemands.none(seenAt);
+            return new GateDemands(signers, Set.of(), seenAt, Optional.empty(), false, false, ClientDemands.NONE);
         }
         ProofStatus proof = context.proof();
-        return new GateDemands(
-                signers,
-                seenAt,
+        return new GateDemands(signers, Leading.awaited(context), seenAt,
                 Optional.ofNullable(proof.firstBlock()).filter(_ -> context.current().missedSlots() == 0),
                 context.stable().isPresent() && !proof.paymentsWereStopped(),
                 context.stable().filter(stable -> stable.image().equals(context.target().image())).isEmpty(),

@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.StagedCure;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
@@ -36,6 +38,12 @@ final class RevisionFaults {
         if (context.isRollback() || context.phase() instanceof RolloutPhase.BeforeWaves) {
             return step;
         }
+        if (StagedCure.hasFailed(context)) {
+            return PartialDecision.of(context, RolloutState::gateAll).then(WaveStarts::hurry);
+        }
+        if (StagedCure.isUnderWay(context)) {
+            return step;
+        }
         Optional<PartialDecision> hurried =
                 stoppedBlocks(context).flatMap(_ -> StableFaults.afterStoppedBlocks(context));
         if (hurried.isPresent()) {
@@ -62,7 +70,7 @@ final class RevisionFaults {
     /** A block that was due before the rollout says nothing about it. */
     private static Optional<Obstacle> stoppedBlocks(ReconcileContext context) {
         RolloutStatus rollout = context.current();
-        if (context.stable().isEmpty() || rollout.onHaltedChain() || !hasReachedAny(context)) {
+        if (context.stable().isEmpty() || (rollout.onHaltedChain() && !context.keeps(Safeguard.WAVES)) || !hasReachedAny(context)) {
             return Optional.empty();
         }
         long height = context.input().chain().status().height() + 1;

@@ -6,7 +6,6 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.forecast.ChangePlan;
 import io.timecoin.operator.rollout.forecast.Forecast;
 import io.timecoin.operator.rollout.network.Observation;
-import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * <p>{@link RolloutStart} runs the phases before the waves, {@link Waves} the waves and the hold, and {@link FinalGate}
  * the last check. {@link RolloutFailureHandler} and {@link AbortHandler} begin a rollback, and {@link RolloutEnd} ends
  * either. A halted chain overrides the gates ({@link HaltedUpgrade}), and a failed rollout may still pass them ({@link
- * LateCompletion}).
+ * LateCompletion}). A completed one can still fail during its {@link Probation}.
  *
  * <p>A rollout is suspended ({@link Suspension}) under {@code rollout.paused} and during {@link Hibernation}.
  * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link
@@ -71,7 +70,7 @@ public final class Rollout {
         TimeNetworkStatus status =
                 StatusBuilder.build(
                         context, wait, duties.scaling(), duties.hibernated(), desired.getMetadata().getGeneration());
-        status = EarlyBlocks.addTo(status, context, done.actions());
+        
         if (desired.getSpec().rollout().paused() && !context.network().masternodes().isEmpty()) {
             ChangePlan plan = Forecast.of(desired, observed, previous, now, false);
             status = status.toBuilder().pending(plan.hasChanges() ? plan.pending() : null).build();
@@ -92,7 +91,8 @@ public final class Rollout {
             return Suspension.forHibernation(context);
         }
         return Duties.before(context)
-                .then(Suspension::ifRequired)
+                .then(Probation::evaluate)
+.then(Suspension::ifRequired)
                 .then(next -> next.active().isPresent() ? proceed(next) : idle(next));
     }
 

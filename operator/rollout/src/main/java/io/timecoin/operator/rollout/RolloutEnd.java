@@ -24,7 +24,7 @@ final class RolloutEnd {
                                 MessageText.count(rollout.wave(), "wave"),
                                 MessageText.of(Duration.between(rollout.startedAt(), context.now())),
                                 MessageText.count(rollout.missedSlots(), "slot"));
-        return PartialDecision.of(context, RolloutState::complete)
+        return PartialDecision.of(context, state -> state.complete(Probation.after(context)))
                 .emit(EventReason.ROLLOUT_COMPLETE, message)
                 .to(new Move.Wait());
     }

@@ -52,6 +52,17 @@ final class RolloutFailureHandler {
                 rollout.wave() == 0
                         ? "before its first wave"
                         : "in wave %d of %d".formatted(rollout.wave(), rollout.waves());
+        return fail(context, fail, where);
+    }
+
+    /**
+     * Fails the rollout in progress, which is no rollback.
+     *
+     * @param where how far it had come, such as {@code in wave 1 of 4}
+     */
+    static PartialDecision fail(ReconcileContext context, Move.Fail fail, String where) {
+        RolloutStatus rollout = context.current();
+        Obstacle cause = fail.cause();
         return PartialDecision.of(context, state -> state.fail(cause))
                 .emit(
                         EventReason.ROLLOUT_FAILED,

@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.StagedCure;
+import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.PreflightStatus;
@@ -36,8 +39,7 @@ import java.util.function.Predicate;
  *   <li>Masternodes that are down while the chain is live are excused: the gates check them only once they are live on
  *       the change.
  *   <li>On a live chain, the new image checks its settings first: {@link Preflight}.
- *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all
- *       masternodes restart at once and none is excused.
+ *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all masternodes restart at once and none is excused. A lost quorum gets a {@link StagedCure} first.
  * </ol>
  */
 final class RolloutStart {
@@ -121,8 +123,13 @@ final class RolloutStart {
                     .then(next -> Preflight.skip(next, "the chain has halted"))
                     .then(RolloutStart::beginWaves);
         }
-        return context.input().isInBriefOutage()
-                ? PartialDecision.of(context).waitFor(QuorumBudget.obstacle(context.network()))
+        boolean lacksQuorum = context.input().chain().lacksQuorum();
+        if (lacksQuorum && !context.input().isInBriefOutage() && StagedCure.hasPatients(context)) {
+            return PartialDecision.of(context, RolloutState::noteHalt)
+                    .then(next -> Preflight.skip(next, "the chain has halted"))
+                    .then(RolloutStart::beginWaves);
+        }
+        return lacksQuorum || context.input().chain().liveness() == ChainLiveness.DOUBTFUL ? PartialDecision.of(context).waitFor(QuorumBudget.obstacle(context.network()))
                 : Preflight.evaluate(context).then(RolloutStart::beginWaves);
     }
 

@@ -1,12 +1,12 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.crds.v1alpha1.status.ProbationStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.Action;
-import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
@@ -17,8 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Tells the nodes that the stable revision is permanent. After early blocks that is due up to three intervals after its
- * rollout. A masternode may then be away, and a later rollout may have come and been rolled back.
+ * Tells the nodes that the stable revision is permanent. That is due after its {@link Probation}. A masternode may then be away, and a later rollout may have come and been rolled back.
  */
 final class UpgradeFinalizer {
     /** How long {@code POST /finalize} is repeated, because no response confirms that every node received it. */
@@ -35,8 +34,7 @@ final class UpgradeFinalizer {
         }
         List<Masternode> all = context.network().masternodes();
         List<Masternode> addressed =
-                EarlyBlocks.mayDelayFinalization(context)
-                        ? all.stream().filter(one -> answersOnStable(context, one)).toList()
+                context.history().probation().isPresent() ? all.stream().filter(one -> answersOnStable(context, one)).toList()
                         : all;
         List<Action.FinalizeUpgrade> requests =
                 addressed.stream().map(one -> new Action.FinalizeUpgrade(one.name())).toList();
@@ -50,13 +48,12 @@ final class UpgradeFinalizer {
 
     private static Optional<Instant> dueSince(ReconcileContext context, RolloutStatus last) {
         Instant ended = Objects.requireNonNullElse(last.completedAt(), last.startedAt());
-        if (last.step() == RolloutStep.COMPLETE) {
-            return EarlyBlocks.finalizableSince(context, ended);
-        }
-        // A rollback may end without a block, and the request for the newest one may have been lost with the status.
-        return last.step() == RolloutStep.ROLLED_BACK && mayFollowRollback(context)
-                ? EarlyBlocks.finalizableSince(context, ended).filter(ended::isBefore)
-                : Optional.empty();
+        Optional<ProbationStatus> probation = context.history().probation();
+        boolean isDue = last.step() == RolloutStep.COMPLETE
+                || (last.step() == RolloutStep.ROLLED_BACK && probation.isPresent() && mayFollowRollback(context));
+        return (probation.isEmpty() ? Optional.of(ended) : probation.map(ProbationStatus::passedAt))
+                .filter(_ -> isDue)
+                .map(passed -> passed.isAfter(ended) ? passed : ended);
     }
 
     /**
@@ -66,8 +63,7 @@ final class UpgradeFinalizer {
     private static boolean mayFollowRollback(ReconcileContext context) {
         Network network = context.network();
         boolean wantsEarlierImage = context.isRevert() && !context.history().isStable(context.input().desired().id());
-        return EarlyBlocks.mayDelayFinalization(context)
-                && !wantsEarlierImage
+        return !wantsEarlierImage
                 && Builds.mismatch(network, network.masternodes(one -> answersOnStable(context, one))).isEmpty();
     }
 

@@ -66,21 +66,14 @@ public record NetworkReport(String name, String displayState, TimeNetworkStatus 
         if (RolloutPause.isIdle(status)) {
             addSection(lines, List.of(PauseText.NOTICE));
         }
-        addSection(lines, gap().stream().toList());
+        
         addSection(lines, StatusLines.warnings(status).stream().map("warning: "::concat).toList());
         addSection(
                 lines, status.collateral().stream().map(CollateralStatus::message).filter(Objects::nonNull).toList());
         return List.copyOf(lines);
     }
 
-    /** A height that stands still for three intervals would otherwise look like a halt. */
-    private Optional<String> gap() {
-        return Optional.ofNullable(status.chain())
-                .flatMap(chain ->
-                        Optional.ofNullable(chain.earlyBlock()).filter(early -> chain.cameEarly(early.height())))
-                .map(early ->
-                        "block %d came early, so the next is due at %s".formatted(early.height(), early.nextBlockAt()));
-    }
+    
 
     /** On a screen, the three lines of the join string would follow the advice that matters. */
     private List<String> join(int width) {

@@ -85,12 +85,7 @@ public record NetworkScreen(
 
     private String of(ChainStatus chain) {
         String when =
-                Optional.ofNullable(chain.earlyBlock())
-                        .map(gap -> ", the next at " + gap.nextBlockAt())
-                        .or(() ->
-                                Optional.ofNullable(chain.advancedAt())
-                                        .map(at -> ", the last %s ago".formatted(span(at))))
-                        .orElse("");
+                Optional.ofNullable(chain.advancedAt()).map(at -> ", the last %s ago".formatted(span(at))).orElse("");
         return "height %d%s, %s, missed slots %d"
                 .formatted(chain.height(), when, StatusLines.quorum(status, chain), chain.missedSlots());
     }

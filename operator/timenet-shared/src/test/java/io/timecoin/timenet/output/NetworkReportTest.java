@@ -8,7 +8,6 @@ import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
-import io.timecoin.crds.v1alpha1.status.EarlyBlockStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
@@ -43,23 +42,7 @@ class NetworkReportTest {
                         "warning: MasternodesSpread False (HostHoldsTooMany): one host");
     }
 
-    @Test
-    void theGapIsShownOnceTheEarlyBlockHasCome() {
-        Instant slot = Instant.parse("2026-11-01T12:20:00Z");
-        Instant due = Instant.parse("2026-11-01T12:30:00Z");
-        ChainStatus chain = ChainStatus.ofHead(4, null, slot, slot.minusSeconds(900), 4, 3, null, 0);
-        ChainStatus refused =
-                ChainStatus.ofHead(4, null, slot, slot.plusSeconds(1), 4, 3, null, 0)
-                        .withEarlyBlocks(new EarlyBlockStatus(4, due), true);
-        ChainStatus came = chain.withEarlyBlocks(new EarlyBlockStatus(4, due), true);
-        ChainStatus requested = chain.withEarlyBlocks(new EarlyBlockStatus(5, due), true);
-
-        assertThat(lines(TimeNetworkStatus.builder().chain(came).build()))
-                .endsWith("block 4 came early, so the next is due at " + due);
-        assertThat(lines(TimeNetworkStatus.builder().chain(requested).build()))
-                .noneMatch(line -> line.contains("early"));
-        assertThat(lines(TimeNetworkStatus.builder().chain(refused).build())).noneMatch(line -> line.contains("early"));
-    }
+    
 
     @Test
     void aPendingRuleSetNeedsNoAction() {

@@ -8,7 +8,6 @@ import io.timecoin.cli.ProgramPaths;
 import io.timecoin.cli.Screen;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
-import io.timecoin.crds.v1alpha1.status.EarlyBlockStatus;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
@@ -114,17 +113,7 @@ class NetworkScreenTest {
         assertThat(lines(status, USUAL)).element(1).asString().contains("last " + expected + " ago");
     }
 
-    @Test
-    void theGapAfterAnEarlyBlockIsShownWithItsEnd() {
-        ChainStatus chain =
-                ChainStatus.ofHead(120, null, null, NOW.minusSeconds(4), 4, 3, null, 0)
-                        .withEarlyBlocks(new EarlyBlockStatus(120, Instant.parse("2026-11-01T12:30:00Z")), true);
-
-        assertThat(lines(TimeNetworkStatus.builder().chain(chain).build(), USUAL))
-                .element(1)
-                .asString()
-                .contains("height 120, the next at 2026-11-01T12:30:00Z, quorum");
-    }
+    
 
     @Test
     void coloursChangeNoWord() {

@@ -135,18 +135,17 @@ public final class Identities {
         render(masternodes, funding.rehearsedAllocations(), clock.instant());
     }
 
-    /** Whether the spec corrects the rule set of a genesis that this network wrote, and that its image refuses. */
+    /** Whether a genesis that this network wrote, and that its image refuses, is to get another rule set. */
     public boolean isGenesisToBeRewritten() throws IncidentException {
         Optional<ConfigMap> own =
                 isCorrectingRuleSet()
                         ? applier.read(ConfigMap.class, names.genesis()).filter(this::isUnaccepted)
                         : Optional.empty();
-        return own.isPresent() && FirstRuleSet.differs(network.getSpec().chain(), parse(own.get()));
+        return own.isPresent() && FirstRuleSet.isToBeCorrected(network.getSpec(), network.getStatus(), parse(own.get()));
     }
 
     private boolean isCorrectingRuleSet() {
-        return network.getSpec().chain().firstRuleSet() != null
-                && network.getStatus() != null
+        return network.getStatus() != null
                 && FirstRuleSet.isRefused(network.getStatus());
     }
 

@@ -40,7 +40,13 @@ record PodStatusView(Pod pod) {
                 pod.getMetadata().getUid(),
                 Labels.find(pod, Labels.REVISION).orElse(""),
                 startedAt(),
-                container().map(ContainerStatus::getRestartCount).orElse(0));
+                container().map(ContainerStatus::getRestartCount).orElse(0),
+                container().map(ContainerStatus::getImageID).flatMap(PodStatusView::registryDigest));
+    }
+
+    /** An image that was loaded onto its host has an ID without a repository, or with one that the runtime made up. */
+    private static Optional<String> registryDigest(String imageId) {
+        return Optional.of(imageId).filter(id -> id.contains("@sha256:") && !id.contains("/import-")).map(id -> id.substring(id.indexOf('@') + 1));
     }
 
     boolean isReady() {

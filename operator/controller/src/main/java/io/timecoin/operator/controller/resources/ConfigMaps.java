@@ -1,5 +1,7 @@
 package io.timecoin.operator.controller.resources;
 
+import io.timecoin.node.settings.LostList;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -73,7 +75,8 @@ public final class ConfigMaps {
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
-                .addToData(unlessEmpty(PaymentsToForget.FILE, PaymentsToForget.render(network.getSpec())))
+                .addToData(unlessEmpty(LostList.FILE, LostList.render(LostVoter.ids(network.getSpec(), network.getStatus()))))
+.addToData(unlessEmpty(PaymentsToForget.FILE, PaymentsToForget.render(network.getSpec())))
                 .addToData(unlessEmpty(LogLevelOverride.FILE, LogLevelOverride.render(network.getSpec())))
                 .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .addToData(VolumeNotice.MARKER_FILE, VolumeNotice.MARKER_TEXT)
@@ -88,7 +91,7 @@ public final class ConfigMaps {
         return Stream.of(
                         EndorsementList.FILE,
                         RecoveryList.FILE,
-                        HistoryMarker.FILE,
+                        HistoryMarker.FILE, LostList.FILE,
                         PaymentsToForget.FILE,
                         LogLevelOverride.FILE)
                 .map(file -> peers.getData().getOrDefault(file, ""))

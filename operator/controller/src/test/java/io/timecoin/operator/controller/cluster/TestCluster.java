@@ -61,6 +61,7 @@ final class TestCluster implements AutoCloseable {
               - {name: free, tier: Free}
               rollout:
                 progressDeadline: 1m
+                probation: 0s
                 gates: {interval: 500ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
             """;
 

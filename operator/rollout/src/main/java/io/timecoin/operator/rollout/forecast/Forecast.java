@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.forecast;
 
+import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Promotion;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
@@ -180,7 +181,7 @@ public final class Forecast {
     }
 
     private Optional<ChangePlan.Estimate> estimate() {
-        Duration soak = holdsAtCanaries() ? context.input().spec().rollout().soak().duration() : Duration.ZERO;
+        Duration soak = holdsAtCanaries() ? context.input().soak() : Duration.ZERO;
         ChangePlan.Estimate rollout = RolloutEstimate.of(context, remaining, soak);
         Duration steps =
                 scaling.stream()
@@ -198,12 +199,12 @@ public final class Forecast {
                         .filter(rollout ->
                                 context.isRollback() || (rollout.hold() != null && Promotions.hold(rollout).isEmpty()))
                         .isPresent();
-        return !remaining.waves().isEmpty() && !isPast && Promotions.isRequired(context, remaining.strategy());
+        return !remaining.waves().isEmpty() && !isPast && (Promotions.isRequired(context, remaining.strategy()) || Promotions.soaks(context, remaining.strategy()));
     }
 
     /** A registration or deregistration takes effect within two blocks. */
     private Duration expectedDuration(ScalingStep step) {
-        Duration blocks = context.input().blockInterval().multipliedBy(2);
+        Duration blocks = ExtraBlocks.shortestGap(context.input().spec(), context.network()).multipliedBy(2);
         return switch (step) {
             case SYNCING, JOINING -> blocks.plus(RolloutEstimate.START);
             case LEAVING -> blocks;
@@ -224,7 +225,7 @@ public final class Forecast {
             held.add("spec.rollout.paused blocks all changes; " + PauseText.ADVICE);
         }
         held.addAll(hibernated.describeRefusals());
-        if (holdsAtCanaries() && context.input().spec().rollout().promotion() == Promotion.MANUAL) {
+        if (holdsAtCanaries() && Promotions.isRequired(context, remaining.strategy()) && context.input().spec().rollout().promotion() == Promotion.MANUAL) {
             held.add("the rollout holds at its canaries until timenet promote");
         }
         if (!remaining.waves().isEmpty()) {

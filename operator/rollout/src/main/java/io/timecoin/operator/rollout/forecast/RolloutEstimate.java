@@ -8,12 +8,10 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.operator.rollout.forecast.RolloutTimeline.Course;
 import io.timecoin.operator.rollout.network.GenesisTime;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.RevisionFields;
-import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Safeguard;
 import java.time.Duration;
@@ -52,7 +50,7 @@ final class RolloutEstimate {
     private final Duration interval;
     private final RemainingWaves remaining;
     private final Duration soak;
-    private final Duration lead;
+    private final boolean onRequest;
 
     private RolloutEstimate(ReconcileContext context, RemainingWaves remaining, Duration soak) {
         this.context = context;
@@ -61,7 +59,7 @@ final class RolloutEstimate {
         this.interval = context.input().blockInterval();
         this.remaining = remaining;
         this.soak = soak;
-        this.lead = EarlyBlocks.areExpected(context) ? EarlySlots.lead(interval) : Duration.ZERO;
+        this.onRequest = context.input().requestsBlocks() && context.stable().isPresent();
     }
 
     /**
@@ -110,8 +108,8 @@ final class RolloutEstimate {
             return Optional.empty();
         }
         List<Boolean> awaitsBlock =
-                IntStream.range(0, ended.waves()).mapToObj(wave -> wave == 0 && !waivesFirstBlock()).toList();
-        Course course = new Course(awaitsBlock, false, true, soak, Instant.MIN, lead);
+                IntStream.range(0, ended.waves()).mapToObj(wave -> (wave == 0 || onRequest) && !waivesFirstBlock()).toList();
+        Course course = new Course(awaitsBlock, false, true, soak, Instant.MIN, onRequest);
         Function<Duration, Duration> error =
                 restart -> timeline.duration(start, course, restart).minus(took.get()).abs();
         Duration tolerance = interval.plus(LONGEST_RESTART);
@@ -129,7 +127,10 @@ final class RolloutEstimate {
         boolean keepsQuorum = remaining.strategy() != RolloutStrategy.ALL_AT_ONCE;
         int waves = remaining.waves().size();
         if (!keepsQuorum || waivesFirstBlock() || !context.keeps(Safeguard.TRIALS)) {
-            return new Course(Collections.nCopies(waves, false), false, keepsQuorum, soak, headSlot, lead);
+            return new Course(Collections.nCopies(waves, false), false, keepsQuorum, soak, headSlot, onRequest);
+        }
+        if (onRequest) {
+            return new Course(IntStream.range(0, waves).mapToObj(wave -> !votersOf(wave).isEmpty()).toList(), !signedSoFar().isEmpty(), true, soak, headSlot, true);
         }
         Set<String> signed = new HashSet<>(signedSoFar());
         boolean hasFirstBlock = !signed.isEmpty();
@@ -148,7 +149,7 @@ final class RolloutEstimate {
                 unproven.clear();
             }
         }
-        return new Course(awaitsBlock, hasFirstBlock, true, soak, headSlot, lead);
+        return new Course(awaitsBlock, hasFirstBlock, true, soak, headSlot, onRequest);
     }
 
     /** Returns the changes of the voters that have passed their wave in this rollout. */

@@ -1,9 +1,10 @@
 package io.timecoin.operator.rollout.forecast;
 
+import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.crds.v1alpha1.spec.GatesSpec;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.gates.Gates;
-import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,15 +27,14 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
      * @param keepsQuorum whether waves leave the chain running, and so do not start just before a slot
      * @param soak how long the rollout holds after its first wave
      * @param headSlot the slot of the newest block, which may lie in the future
-     * @param lead how long before its slot a block can come; zero without early blocks
+     * @param onRequest whether blocks come on request, and not only at their slots
      */
     record Course(
             List<Boolean> awaitsBlock,
             boolean hasFirstBlock,
             boolean keepsQuorum,
             Duration soak,
-            Instant headSlot,
-            Duration lead) {}
+            Instant headSlot, boolean onRequest) {}
 
     /**
      * Returns the time from the start of the first wave to the end of the final gate.
@@ -44,14 +44,14 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
     Duration duration(Instant start, Course course, Duration restart) {
         Head head = new Head(course.headSlot(), start);
         int minAdvance = gates().blocks().minAdvance();
-        boolean isEveryWave = Gates.requiresBlocksInEveryWave(spec);
+        boolean isEveryWave = course.onRequest() ? gates().blocks().when() == BlockGateTiming.EVERY_WAVE : Gates.requiresBlocksInEveryWave(spec);
         Instant passed = start;
         Instant ready = start;
         for (int wave = 0; wave < course.awaitsBlock().size(); wave++) {
-            ready = (course.keepsQuorum() ? afterHold(passed) : passed).plus(restart);
+            ready = (course.keepsQuorum() && !course.onRequest() ? afterHold(passed) : passed).plus(restart);
             passed = ready.plus(gateWindow());
             if (isEveryWave || course.awaitsBlock().get(wave)) {
-                head = afterBlocks(head, ready, passed, isEveryWave ? minAdvance : 1, course.lead());
+                head = afterBlocks(head, ready, isEveryWave ? minAdvance : 1, course.onRequest());
                 passed = later(passed, head.came());
             }
             if (wave == 0) {
@@ -65,25 +65,23 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
         int blocks = countsFirstBlock ? Math.max(1, minAdvance - 1) : minAdvance;
         boolean hasLastBlocks = isEveryWave || course.awaitsBlock().getLast();
         int further = blocks - (hasLastBlocks ? (isEveryWave ? minAdvance : 1) : 0);
-        return Duration.between(start, later(passed, afterBlocks(head, ready, passed, further, course.lead()).came()));
+        return Duration.between(start, later(passed, afterBlocks(head, ready, further, course.onRequest()).came()));
     }
 
     /** The newest block that a rollout has waited for: its slot, and when it came. */
     private record Head(Instant slot, Instant came) {}
 
-    /**
-     * Returns the last of so many further blocks after masternodes have become ready.
-     *
-     * @param asked when the other gates pass, so that only blocks are lacking
-     */
-    private Head afterBlocks(Head known, Instant ready, Instant asked, int count, Duration lead) {
-        Head head = new Head(later(known.slot(), slotAfter(ready, 0)), known.came());
-        for (int block = 0; block < count; block++) {
-            Instant next = head.slot().plus(interval);
-            Instant early = later(next.minus(lead), later(asked, head.came().plus(EarlyBlocks.SPACING)));
-            head = new Head(next, early.isBefore(next) ? early : next);
+    /** Returns the last of so many further blocks after masternodes have become ready. */
+    private Head afterBlocks(Head known, Instant ready, int count, boolean onRequest) {
+        if (count <= 0) {
+            return known;
         }
-        return head;
+        if (onRequest) {
+            Instant first = later(ready, known.came().plus(Schedule.EXTRA_BLOCK_GAP));
+            return new Head(known.slot(), first.plus(Schedule.EXTRA_BLOCK_GAP.multipliedBy(count - 1L)));
+        }
+        Instant last = later(known.slot(), slotAfter(ready, 0)).plus(interval.multipliedBy(count));
+        return new Head(last, last);
     }
 
     /**
@@ -91,11 +89,13 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
      * genesis.
      */
     Duration firstStart(Instant start, Duration untilReady) {
+        boolean onRequest = Schedule.hasExtraBlocks(spec.chain().firstRuleSetOrDefault(), interval) && !Boolean.FALSE.equals(gates().blocks().early());
+        Duration further = (onRequest ? Schedule.EXTRA_BLOCK_GAP : interval).multipliedBy(gates().blocks().minAdvance() - 1L);
         return Duration.between(
                 start,
                 later(
                         start.plus(untilReady).plus(gateWindow()),
-                        slot.plus(interval.multipliedBy(gates().blocks().minAdvance()))));
+                        slot.plus(interval).plus(further)));
     }
 
     private Duration gateWindow() {

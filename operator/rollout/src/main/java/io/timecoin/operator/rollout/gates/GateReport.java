@@ -35,7 +35,25 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
 
     /** Whether the next block may be all that the gates lack. */
     public boolean lacksOnlyABlock() {
-        return failsOnlyFor(Verdict.Cause.NEXT_BLOCK) || lacksOnlyFirstBlock();
+        return failsOnlyFor(Verdict.Cause.NEXT_BLOCK) || lacksOnlyFirstBlock() || lacksOnlyLedBlock();
+    }
+
+    /** Whether the gates lack only a block that a voter with the change has proposed. */
+    public boolean lacksOnlyLedBlock() {
+        return failsOnlyFor(Verdict.Cause.LED_BLOCK);
+    }
+
+    /** Whether a further block would help, and the other gates at most have yet to measure for long enough. */
+    public boolean wantsBlock() {
+        return isGoodSample()
+                && switch (verdicts.getOrDefault(GateName.BLOCKS, Verdict.pass())) {
+                    case Verdict.Pass(), Verdict.Unknown _ -> false;
+                    case Verdict.Blocked _ -> true;
+                    case Verdict.Fail fail -> switch (fail.cause()) {
+                        case NEXT_BLOCK, FIRST_BLOCK, LED_BLOCK -> true;
+                        case PASSING, PERMANENT, NOT_A_MASTERNODE -> false;
+                    };
+                };
     }
 
     /** Whether the gates lack only a block that is signed with the change. */

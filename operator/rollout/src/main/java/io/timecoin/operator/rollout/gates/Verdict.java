@@ -36,7 +36,10 @@ public sealed interface Verdict {
         /** The gate needs a further block, or a signature of one. */
         NEXT_BLOCK,
         /** The gate needs a block that is signed with the change. */
-        FIRST_BLOCK
+        FIRST_BLOCK,
+
+        /** The gate needs a block that a voter with the change has proposed. */
+        LED_BLOCK
     }
 
     /**

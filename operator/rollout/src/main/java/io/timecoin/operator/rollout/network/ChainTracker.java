@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.network;
 
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.crds.v1alpha1.status.CatchUpStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.node.status.NodeStatus;
@@ -54,8 +55,9 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         0,
                         null,
                         null,
-                        null,
-                        false);
+                        null, false,
+                        slotSeenAt(network, known, now),
+                        quorumRegainedAt(network, known, now));
         ChainLiveness liveness = evaluateLiveness(network, next, interval, now);
         Optional<CatchUpStatus> catchUp =
                 liveness == ChainLiveness.LIVE ? catchUp(network, known, interval, now) : Optional.empty();
@@ -85,15 +87,15 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
     }
 
     /**
-     * The slot of the newest block, if it lies in the future and no block has come for longer than an interval. While
-     * blocks come, it is the observer's clock that may be wrong.
+     * The slot of the newest block, if it lies further in the future than 1.7.0 could run a chain ahead, and no block has come for longer than an interval. While blocks come, it is the observer's clock that may be wrong.
      */
     public Optional<Instant> aheadOfClockUntil(Duration interval, Instant now) {
-        Instant advancedAt = status.advancedAt();
+        Instant advancedAt = status.slotSeenAt();
         Duration tolerance = NodeStatus.Chain.CLOCK_TOLERANCE;
         boolean waits =
                 status.height() > 0 && advancedAt != null && now.isAfter(advancedAt.plus(interval).plus(tolerance));
-        return Optional.ofNullable(status.lastBlockTime()).filter(slot -> waits && slot.isAfter(now.plus(tolerance)));
+        Instant latest = now.plus(Schedule.maxLead(interval)).plus(tolerance);
+        return Optional.ofNullable(status.lastBlockTime()).filter(slot -> waits && slot.isAfter(latest));
     }
 
     /**
@@ -126,6 +128,21 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
         return network.height() > before ? now : known.map(ChainStatus::advancedAt).orElse(now);
     }
 
+    /** An operator before 1.8.0 stored only {@code advancedAt}, which meant the same then. */
+    private static Instant slotSeenAt(Network network, Optional<ChainStatus> known, Instant now) {
+        Optional<Instant> before = known.map(ChainStatus::lastBlockTime);
+        return network.headSlot().filter(slot -> before.filter(last -> !slot.isAfter(last)).isEmpty()).isPresent()
+                ? now
+                : known.map(ChainStatus::slotSeenAt).or(() -> known.map(ChainStatus::advancedAt)).orElse(now);
+    }
+
+    private static @Nullable Instant quorumRegainedAt(Network network, Optional<ChainStatus> known, Instant now) {
+        if (network.height() > known.map(ChainStatus::height).orElse(0L) || quorumLostSince(network, known, now) != null) {
+            return null;
+        }
+        return known.map(ChainStatus::quorumLostSince).isPresent() ? now : known.map(ChainStatus::quorumRegainedAt).orElse(null);
+    }
+
     /** Returns the state for a network that is hibernated or resuming, where missing blocks are not a halt. */
     public ChainTracker whileHibernated() {
         return new ChainTracker(
@@ -138,7 +155,7 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                                 status.quorum(),
                                 null,
                                 status.missedSlots())
-                        .withCatchUp(status.catchUp()),
+                        .withCatchUp(status.catchUp()).withTimes(status.slotSeenAt(), null),
                 ChainLiveness.LIVE,
                 false);
     }
@@ -149,14 +166,16 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
             return ChainLiveness.HALTED;
         }
         if (network.isSeenByEnough() && isOverdue(status, interval, now)) {
-            return ChainLiveness.HALTED;
+            // Voters that have just returned need a few rounds for the overdue block.
+            Instant regained = status.quorumRegainedAt();
+            return regained != null && now.isBefore(regained.plus(ROUNDS_GRACE_PERIOD)) ? ChainLiveness.DOUBTFUL : ChainLiveness.HALTED;
         }
         return lostSince != null ? ChainLiveness.DOUBTFUL : ChainLiveness.LIVE;
     }
 
     /** Whether the chain, even one that is catching up, has stalled beyond its next slot and a grace period. */
     private static boolean isOverdue(ChainStatus status, Duration interval, Instant now) {
-        Instant last = status.advancedAt();
+        Instant last = status.slotSeenAt();
         Instant slot = status.lastBlockTime();
         if (last == null) {
             return false;

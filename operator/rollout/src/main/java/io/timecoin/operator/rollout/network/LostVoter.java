@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout.network;
 
+import org.jspecify.annotations.Nullable;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.node.status.NodeStatus;
@@ -31,6 +34,12 @@ public record LostVoter(String name, String nodeId) {
 
     private static boolean isConnected(NodeStatus head, String nodeId) {
         return head.peers().stream().anyMatch(peer -> peer.nodeId().equals(nodeId));
+    }
+
+    /** Returns their node IDs by the stored status, for the file from which the other voters learn to unseat them. */
+    public static List<String> ids(TimeNetworkSpec spec, @Nullable TimeNetworkStatus status) {
+        List<String> lost = spec.recovery() == null ? List.of() : spec.recovery().lost();
+        return stored(lost, Optional.ofNullable(status).map(TimeNetworkStatus::chain)).stream().map(LostVoter::nodeId).toList();
     }
 
     /** Finds them in the stored status, for when no node responds. */

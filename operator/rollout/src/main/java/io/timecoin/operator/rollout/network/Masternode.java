@@ -174,7 +174,12 @@ public record Masternode(
     public boolean isInCrashLoop() {
         return container instanceof ContainerState.Waiting waiting
                 && waiting.isCrashLoop()
-                && instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent();
+                && hasCrashedOften();
+    }
+
+    /** Whether it has restarted as often as in a crash loop, even if it runs now. */
+    public boolean hasCrashedOften() {
+        return instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent();
     }
 
     /** Whether its Pod, process or host has gone away, as opposed to a node that crashes, hangs or misbehaves. */

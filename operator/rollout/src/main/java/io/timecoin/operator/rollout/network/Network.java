@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.network;
 
+import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
@@ -44,6 +45,7 @@ public final class Network {
     private final long chainAnswers;
     private final Optional<NodeStatus> head;
     private final Quorum quorum;
+    private final int rulesInForce;
 
     /**
      * Builds the view from an observation.
@@ -64,6 +66,8 @@ public final class Network {
         genesis = mostCommonGenesis(answers.values());
         chainAnswers = chainAnswers().count();
         head = chainAnswers().max(Comparator.comparingLong(status -> status.chain().height()));
+        rulesInForce = head.map(status -> status.rules().inForce())
+                .or(() -> known.map(ChainStatus::rules).map(RulesStatus::inForce)).orElse(0);
         Map<String, String> nameById = namesById(observed.registrations());
         lostVoters =
                 head.map(status -> LostVoter.seated(lost, status, nameById))
@@ -365,7 +369,12 @@ public final class Network {
         return head.map(status -> status.chain().height()).orElse(0L);
     }
 
-    /** The slot of the highest block. */
+    /** Returns the number of the chain's rule set; 0 until a node has reported one. */
+    public int rulesInForce() {
+        return rulesInForce;
+    }
+
+    /** The slot of the newest scheduled block. */
     public Optional<Instant> headSlot() {
         return head.flatMap(status -> status.chain().headTime());
     }

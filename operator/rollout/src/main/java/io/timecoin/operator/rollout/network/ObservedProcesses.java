@@ -55,6 +55,7 @@ public final class ObservedProcesses {
     private final Map<String, ProcessStatus> stored = new HashMap<>();
     private final Map<String, ProcessStatus> current = new LinkedHashMap<>();
     private final Map<String, Long> missed = new HashMap<>();
+    private final Map<String, Long> missedWhileLive = new HashMap<>();
     private final Set<String> fresh = new HashSet<>();
     private final long knownHeight;
     private final boolean startsChain;
@@ -120,6 +121,16 @@ public final class ObservedProcesses {
         return missed.getOrDefault(name, 0L);
     }
 
+    /** Like {@link #missedBlocks}, but without the blocks that came before it was last seen to turn live. */
+    public long missedWhileLive(String name) {
+        return missedWhileLive.getOrDefault(name, 0L);
+    }
+
+    /** Counts the blocks since the process turned live; 0 if it never has. */
+    public long blocksWhileLive(String name) {
+        return find(name).map(ProcessStatus::liveAt).map(height -> network.height() - height).orElse(0L);
+    }
+
     /** Returns the most blocks in a row that the voter is known to miss; 0 if it signs at least every other one. */
     public int longestGap(String name) {
         return find(name).map(ProcessStatus::longestGap).orElse(0);
@@ -176,6 +187,7 @@ public final class ObservedProcesses {
         long firstChance = Math.max(seenAt, liveAt.orElse(height));
         long last = signed ? seen.lastSigned(seenAt) : firstChance;
         missed.put(seen.name(), Math.max(0, height - last));
+        missedWhileLive.put(seen.name(), Math.max(0, height - Math.max(last, firstChance)));
 
         // A first signature also shows that the silence in which a predecessor ended was not for its distance.
         int earlier =

@@ -30,6 +30,7 @@ public final class ObservedSeats {
     private final Optional<String> frozenUntil;
     private final Set<String> ownStandbys;
     private final Set<String> atHead = new HashSet<>();
+    private final Set<String> seenAtHead = new HashSet<>();
     private final Map<String, Instant> heartbeats = new HashMap<>();
 
     /**
@@ -62,6 +63,7 @@ public final class ObservedSeats {
                 continue;
             }
             if (seen.atHead()) {
+ seenAtHead.add(seen.nodeId());
                 atHead.add(seen.nodeId());
             }
             seen.lastHeartbeat()
@@ -105,6 +107,11 @@ public final class ObservedSeats {
     /** Whether a standby follows the chain, by its own answer or by the heartbeats that own voters receive. */
     public boolean isAtHead(String nodeId) {
         return atHead.contains(nodeId);
+    }
+
+    /** Whether the heartbeats that own voters receive show that a standby follows the chain. */
+    public boolean isSeenAtHead(String nodeId) {
+        return seenAtHead.contains(nodeId);
     }
 
     /** Whether another own node received a heartbeat of a standby after this time. */

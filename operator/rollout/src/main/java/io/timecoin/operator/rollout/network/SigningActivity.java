@@ -13,6 +13,7 @@ import java.util.Set;
 /** Aggregates the signatures and heartbeats that nodes report of each other. Only a lone node's self-report counts. */
 public final class SigningActivity {
     private final Map<String, Long> lastSigned = new LinkedHashMap<>();
+    private final Map<String, Long> lastLed = new LinkedHashMap<>();
     private final Map<String, List<Instant>> heartbeats = new LinkedHashMap<>();
     private final Set<String> active = new HashSet<>();
 
@@ -22,7 +23,8 @@ public final class SigningActivity {
             for (NodeStatus.MemberActivity seen : status.consensus().members()) {
                 if (isAlone || !seen.nodeId().equals(status.nodeId())) {
                     lastSigned.merge(seen.nodeId(), seen.lastSignedHeight(), Math::max);
-                    seen.lastHeartbeat().ifPresent(at -> heartbeatsOf(seen.nodeId()).add(at));
+                    lastLed.merge(seen.nodeId(), seen.lastLedHeight(), Math::max);
+seen.lastHeartbeat().ifPresent(at -> heartbeatsOf(seen.nodeId()).add(at));
                     if (seen.active()) {
                         active.add(seen.nodeId());
                     }
@@ -34,6 +36,11 @@ public final class SigningActivity {
     /** The highest height that another masternode saw this node sign; 0 for none. */
     public long lastSigned(String nodeId) {
         return lastSigned.getOrDefault(nodeId, 0L);
+    }
+
+    /** The highest height that another masternode saw decided on this node's proposal; 0 for none. */
+    public long lastLed(String nodeId) {
+        return lastLed.getOrDefault(nodeId, 0L);
     }
 
     /** The highest height that a node knows its own key to have signed; 0 for none since its start. */

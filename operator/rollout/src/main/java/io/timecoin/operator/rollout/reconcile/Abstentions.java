@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.operator.rollout.network.ExtraBlocks;
+import java.time.Instant;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.VoterAbstention;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -33,9 +35,8 @@ public final class Abstentions {
     /** Whether a voter has said when it counts again, and the chain is on its way there. */
     public static boolean isHealing(ReconcileContext context, Masternode voter) {
         Network network = context.network();
-        return network.statusOf(voter)
-                        .flatMap(status -> status.readiness().abstention())
-                        .filter(wait -> network.height() < wait.countsAt() + LATE_CLOSING_BLOCKS)
+        int late = context.input().hasExtraBlocks() ? ExtraBlocks.CHANCES : LATE_CLOSING_BLOCKS;
+        return network.statusOf(voter).flatMap(status -> status.readiness().abstention()).filter(wait -> network.height() < wait.countsAt() + late)
                         .isPresent()
                 && isWithin(context, voter, BLOCKS_TO_COUNT + LATE_CLOSING_BLOCKS);
     }
@@ -45,8 +46,14 @@ public final class Abstentions {
         return context.stable().isPresent()
                 && network.isVoter(voter)
                 && voter.instance().filter(running -> running.restarts() == 0).isPresent()
-                && network.height() <= context.input().processes().seenAt().getOrDefault(voter.name(), 0L) + blocks
+                && (network.height() <= context.input().processes().seenAt().getOrDefault(voter.name(), 0L) + blocks || mayStillSync(context, voter))
                 && !network.lacksQuorum();
+    }
+
+    /** Extra blocks can use those heights up while it syncs, so there it has an interval, in which it sees a slot too. */
+    private static boolean mayStillSync(ReconcileContext context, Masternode voter) {
+        Instant since = context.now().minus(context.input().blockInterval());
+        return context.input().hasExtraBlocks() && voter.instance().filter(running -> running.startedAt().isAfter(since)).isPresent();
     }
 
     /** Describes each of the {@linkplain CountingVoters#withheld withheld} voters, beginning with its name. */
@@ -86,8 +93,7 @@ public final class Abstentions {
                     : "counts again once it has synced to height " + wait.countsAt();
         }
         String due =
-                network.headSlot()
-                        .map(head -> ", due at " + head.plus(input.blockInterval().multipliedBy(ahead)))
+                network.headSlot().filter(_ -> !input.hasExtraBlocks()).map(head -> ", due at " + head.plus(input.blockInterval().multipliedBy(ahead)))
                         .orElse("");
         return wait.needsClosingBlock()
                 ? "counts again after a closing block, from height %d%s".formatted(wait.countsAt(), due)

@@ -8,6 +8,9 @@ public enum Doubt {
     APPROVES_NOTHING("approves no payments"),
     /** Its running process has not signed yet, which the next block may change. */
     UNSIGNED("has signed no block since its start"),
+    /** It has missed several blocks, and requested ones will soon show whether it is silent. */
+    LATE("has signed none of the last blocks"),
+
     /** It has yet to pass the gates on the change. */
     UNGATED("has not passed the gates");
 

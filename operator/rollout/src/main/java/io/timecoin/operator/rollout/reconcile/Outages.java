@@ -135,7 +135,7 @@ public final class Outages {
         // Every block looks overdue while the chain catches up, or if the operator's clock is ahead.
         Duration interval = context.input().blockInterval();
         Instant expected =
-                Objects.requireNonNullElse(context.input().chain().status().advancedAt(), quorumSince).plus(interval);
+                Objects.requireNonNullElse(context.input().chain().status().slotSeenAt(), quorumSince).plus(interval);
         return context.network()
                 .headSlot()
                 .map(head -> head.plus(interval))

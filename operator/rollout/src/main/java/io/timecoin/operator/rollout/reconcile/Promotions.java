@@ -40,6 +40,16 @@ public final class Promotions {
                 && isRequired(context, context.limits().strategy());
     }
 
+    /** Whether a rollout to the desired revision soaks after its first wave, with or without canaries. */
+    public static boolean soaks(ReconcileContext context, RolloutStrategy strategy) {
+        boolean curesHalt = context.active().map(RolloutStatus::onHaltedChain).orElseGet(context.input()::isHalted);
+        return context.input().soak().isPositive()
+                && strategy != RolloutStrategy.ALL_AT_ONCE
+                && context.stable().isPresent()
+                && !context.isRevert()
+                && !curesHalt;
+    }
+
     /** The hold of a rollout, while it lasts. */
     public static Optional<HoldStatus> hold(RolloutStatus rollout) {
         return RolloutPhase.of(rollout) instanceof RolloutPhase.Hold(HoldStatus hold)

@@ -80,9 +80,9 @@ public final class ProvenVoters {
         return !own.isEmpty() || !external.isEmpty();
     }
 
-    /** Whether a voter lacks nothing but its first signature. */
+    /** Whether a voter lacks nothing but a signature that the next block may bring. */
     public boolean awaitsBlock() {
-        return own.containsValue(Doubt.UNSIGNED) || external.containsValue(Doubt.UNSIGNED);
+        return Stream.of(Doubt.UNSIGNED, Doubt.LATE).anyMatch(doubt -> own.containsValue(doubt) || external.containsValue(doubt));
     }
 
     /** Names the own voters that are live, and are seen not to do their job. */
@@ -92,9 +92,9 @@ public final class ProvenVoters {
                 .toList();
     }
 
-    /** Whether this is a live voter that has stopped signing. */
+    /** Whether this is a live voter that has stopped signing, or may have. */
     public boolean isSilent(Masternode masternode) {
-        return own.get(masternode.name()) == Doubt.SILENT;
+        return own.get(masternode.name()) == Doubt.SILENT || own.get(masternode.name()) == Doubt.LATE;
     }
 
     /** Whether the proven voters are a quorum once this masternode has left. */
@@ -144,7 +144,7 @@ public final class ProvenVoters {
      * Names the masternode whose registration may have been sent before the rollout began, unless it will count as
      * proven. The next block shows whether it was, and then it is a standby.
      */
-    Optional<String> doubtfulJoiner() {
+    public Optional<String> doubtfulJoiner() {
         ReconcileInput input = context.input();
         Instant advancedAt = input.chain().status().advancedAt();
         if (advancedAt == null || advancedAt.isAfter(context.current().startedAt())) {
@@ -213,7 +213,8 @@ public final class ProvenVoters {
         return !needsApprovals || isSeenToApprove(network, voter);
     }
 
-    static boolean isSeenToApprove(Network network, Masternode voter) {
+    /** Whether a voter says that it approves payments, and the others see that. */
+ public static boolean isSeenToApprove(Network network, Masternode voter) {
         return network.statusOf(voter)
                 .filter(status -> status.payments().approves() && !network.approvals().isOverdue(status))
                 .filter(status -> network.payments().faultOf(status).isEmpty())

@@ -55,13 +55,13 @@ public final class QuorumBudget {
 
     /**
      * Whether restarts should wait because the next block is imminent or being decided. A wave waits at most two
-     * intervals, and not at all for a chain that is behind its schedule.
+     * intervals, and not at all for a chain that is behind its schedule. With extra blocks, a block can be due at any moment, so none is better than another.
      */
     public static boolean isBlockDue(ReconcileContext context) {
         Duration interval = context.input().blockInterval();
         Instant began = context.current().waveStartedAt();
         boolean waitedLong = began != null && context.now().isAfter(began.plus(interval.multipliedBy(2)));
-        if (waitedLong || context.network().headSlot().isEmpty()) {
+        if (waitedLong || context.input().requestsBlocks() || context.network().headSlot().isEmpty()) {
             return false;
         }
         Duration left = untilNextBlock(context).orElseThrow();

@@ -1,5 +1,9 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
+import java.util.Collections;
+import io.timecoin.operator.rollout.network.ExtraBlocks;
+import io.timecoin.crds.v1alpha1.TimeSpan;
 import static java.util.Objects.requireNonNullElse;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -65,6 +69,9 @@ public record ReconcileInput(
         Instant now) {
     /** The TimeNetwork annotation that confirms the number of masternodes after a large scale-down. */
     public static final String CONFIRMED_SIZE = "time-coin.io/confirmed-masternodes";
+
+    /** It stands in for the wait for a slot, which lasts this long on average. */
+    private static final Duration MAINNET_SOAK = Duration.ofMinutes(5);
 
     public static ReconcileInput of(TimeNetwork resource, Observation seen, TimeNetworkStatus previous, Instant now) {
         TimeNetworkSpec spec = resource.getSpec();
@@ -187,6 +194,24 @@ public record ReconcileInput(
 
     public Duration blockInterval() {
         return spec.chain().blockInterval().duration();
+    }
+
+    /** Whether the chain has {@link ExtraBlocks}. */
+    public boolean hasExtraBlocks() {
+        return ExtraBlocks.exist(spec, network);
+    }
+
+    /** Whether the operator gets a block within seconds whenever it lacks one. */
+    public boolean requestsBlocks() {
+        return ExtraBlocks.areRequested(spec, network);
+    }
+
+    /** Returns how long a change holds after its first wave or its canaries. */
+    public Duration soak() {
+        boolean isMainnet = spec.chain().network() == ChainNetwork.MAINNET;
+        Duration first = Optional.ofNullable(spec.rollout().firstWaveSoak()).map(TimeSpan::duration)
+                .orElse(isMainnet && requestsBlocks() ? MAINNET_SOAK : Duration.ZERO);
+        return Collections.max(List.of(first, spec.rollout().soak().duration()));
     }
 
     public boolean isHalted() {

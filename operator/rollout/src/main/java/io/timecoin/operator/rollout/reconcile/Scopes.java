@@ -48,13 +48,17 @@ public final class Scopes {
                     .masternodes(one -> one.restart() && one.hasTemplateOf(target))
                     .forEach(one -> skipped.add(one.name()));
         }
+        if (hasFailedOnStableToo(context)) {
+            context.network().matching(one -> context.network().isVoter(one) && !one.isAssigned(target) && context.proven().doesItsJob(one))
+                    .forEach(one -> skipped.add(one.name()));
+        }
         Network network = context.network();
         List<Masternode> unproven = network.masternodes(one -> isUnproven(context, one));
         boolean curesFirst =
                 unproven.stream()
                         .anyMatch(one ->
                                 network.isVoter(one) && !one.isAssigned(target) && !skipped.contains(one.name()));
-        boolean areBlocksRare = Gates.areBlocksRare(context.input().spec());
+        boolean areBlocksRare = Gates.areBlocksRare(context.input().spec()) || context.input().requestsBlocks();
         boolean cannotWait = stable.equals(Optional.of(target)) || JoinerRevisions.waitForRollout(context);
         return new RolloutScope(
                 target,
@@ -73,6 +77,21 @@ public final class Scopes {
                         : Integer.MAX_VALUE,
                 JoinerRevisions.onChange(context).size(),
                 leavingSeats(context, cannotWait, curesFirst));
+    }
+
+    /**
+     * Whether a voter that a rollback has returned fails again. Then the cause lies outside the revision, as in a
+     * ConfigMap, and a restart would break each voter that still works.
+     */
+    private static boolean hasFailedOnStableToo(ReconcileContext context) {
+        return context.isRollback()
+                && !context.keeps(Safeguard.TRIALS)
+                && context.network().has(one ->
+                        context.network().isVoter(one)
+                                && one.runs(context.target().id())
+                                && context.standing(one).isOnTrial()
+                                && !context.standing(one).isExcused()
+                                && one.isInCrashLoop());
     }
 
     /** One on the stable revision is on trial for a restart, which may not have happened yet. */

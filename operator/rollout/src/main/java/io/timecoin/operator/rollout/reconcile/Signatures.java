@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.crds.v1alpha1.spec.BlockGateSpec;
 import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
 import io.timecoin.operator.rollout.network.ExternalVoter;
@@ -64,10 +65,15 @@ final class Signatures {
             return Optional.of(Doubt.SILENT);
         }
         if (gate.signedByUpgraded() && processes.hasSigned(name)) {
-            boolean isLate = !context.isTouched(voter) || changes.cover(signers, voter);
-            return isLate ? Optional.empty() : Optional.of(Doubt.SILENT);
+            boolean isUsual = !context.isTouched(voter) || changes.cover(signers, voter);
+            if (isUsual && !isUnusuallyLate(name)) {
+                return Optional.empty();
+            }
+            return Optional.of(context.input().hasExtraBlocks() ? Doubt.LATE : Doubt.SILENT);
         }
-        return isRestarted(voter) && canBorrow(voter) ? Optional.empty() : Optional.of(Doubt.UNSIGNED);
+        // A start can read other files than the last one did, so a signature is borrowed only to save a slot.
+        boolean borrows = !context.input().requestsBlocks() && isRestarted(voter) && canBorrow(voter);
+        return borrows ? Optional.empty() : Optional.of(Doubt.UNSIGNED);
     }
 
     /** Returns why another owner's voter does not count as signing. Any connection may be that of a new release. */
@@ -79,7 +85,10 @@ final class Signatures {
         if (isSilent(id)) {
             return Optional.of(Doubt.SILENT);
         }
-        return processes.hasSigned(id) ? Optional.empty() : Optional.of(Doubt.UNSIGNED);
+        if (!processes.hasSigned(id)) {
+            return Optional.of(Doubt.UNSIGNED);
+        }
+        return Optional.of(Doubt.LATE).filter(_ -> isUnusuallyLate(id));
     }
 
     /**
@@ -105,8 +114,18 @@ final class Signatures {
 
     /** Whether a process has missed more blocks than late votes explain. */
     private boolean isSilent(String name) {
-        long brief = processes.hasSigned(name) ? LONGEST_SILENCE.dividedBy(context.input().blockInterval()) : 0;
-        return processes.missedBlocks(name) >= Math.max(Math.max(RECENT_BLOCKS, brief), processes.usualGap(name) + 1);
+        Duration gap = ExtraBlocks.shortestGap(context.input().spec(), network);
+        long first = context.input().requestsBlocks() ? ExtraBlocks.CHANCES : 0;
+        return hasMissed(name, processes.hasSigned(name) ? LONGEST_SILENCE.dividedBy(gap) : first);
+    }
+
+    /** The blocks that make a voter silent are two minutes of a busy chain with extra blocks, and hours of an idle one. */
+    private boolean isUnusuallyLate(String name) {
+        return context.input().hasExtraBlocks() && hasMissed(name, 0);
+    }
+
+    private boolean hasMissed(String name, long blocks) {
+        return processes.missedBlocks(name) >= Math.max(Math.max(RECENT_BLOCKS, blocks), processes.usualGap(name) + 1);
     }
 
     private boolean isRestarted(Masternode voter) {

@@ -15,7 +15,6 @@ import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
-import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
@@ -107,7 +106,7 @@ record HealthConditions(ReconcileContext context, Network network) {
     /** The message omits the height of an advancing chain, or the condition would be rewritten for every block. */
     ConditionResult blocksAdvancing() {
         ConditionType type = ConditionType.BLOCKS_ADVANCING;
-        List<String> silent = Members.silent(network, context.input().blockInterval());
+        List<String> silent = Members.silent(context.input());
         if (context.input().isHalted()) {
             ChainStatus chain = context.input().chain().status();
             String since =
@@ -135,15 +134,12 @@ record HealthConditions(ReconcileContext context, Network network) {
                     "blocks are advancing, but these live masternodes sign none: " + MessageText.abbreviate(silent);
             return yes(type, ConditionReason.MEMBERS_SILENT, who);
         }
-        String gap =
-                EarlyBlocks.gapUntil(context)
-                        .map(slot -> "; the newest came early, and the next is due at " + slot)
-                        .orElse("");
+        
         // A single overdue slot, which every new chain has after its first block, is decided at once.
         return CatchUp.of(context.input().chain().status())
                 .filter(progress -> progress.lag().dividedBy(context.input().blockInterval()) > 1)
                 .map(progress -> yes(type, ConditionReason.CATCHING_UP, describe(progress)))
-                .orElse(yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing" + gap));
+                .orElse(yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing"));
     }
 
     /** Only a test chain that no other owner votes on can be thrown away. */
@@ -160,7 +156,7 @@ record HealthConditions(ReconcileContext context, Network network) {
         return context.input()
                 .chain()
                 .aheadOfClockUntil(context.input().blockInterval(), context.input().now())
-                .filter(_ -> EarlyBlocks.gapUntil(context).isEmpty())
+                
                 .map(slot ->
                         "the chain is ahead of the clock, so no block comes before %s; check the clocks of the hosts, and wait"
                                 .formatted(slot.plus(context.input().blockInterval())));

@@ -35,21 +35,17 @@ final class Members {
     static List<MemberStatus> of(ReconcileContext context) {
         Network network = context.network();
         String revision = context.input().desired().id();
-        Duration interval = context.input().blockInterval();
+        
         MemberTemplates templates = new MemberTemplates(context);
         boolean all = network.masternodes().size() <= FULL_LIST_LIMIT;
-        return network.matching(one -> all || !isHealthy(network, one, revision, interval))
+        return network.matching(one -> all || !isHealthy(context.input(), one, revision))
                 .map(one -> toStatus(network, one, templates))
                 .toList();
     }
 
-    /**
-     * Returns the live masternodes that sign no blocks although the chain advances.
-     *
-     * @param interval the block interval
-     */
-    static List<String> silent(Network network, Duration interval) {
-        return network.names(one -> network.isLive(one) && isSilent(network, one, interval));
+    /** Returns the live masternodes that sign no blocks although the chain advances. */
+    static List<String> silent(ReconcileInput input) {
+        return input.network().names(one -> input.network().isLive(one) && isSilent(input, one));
     }
 
     /** Whether payments stay pending, or too few voters approve them, even if all that the operator cannot poll do. */
@@ -129,16 +125,22 @@ final class Members {
                 : network.payments().faultOf(answer);
     }
 
-    private static boolean isHealthy(Network network, Masternode masternode, String revision, Duration interval) {
+    private static boolean isHealthy(ReconcileInput input, Masternode masternode, String revision) {
+ Network network = input.network();
         return network.isLive(masternode)
                 && network.isReady(masternode)
                 && masternode.runs(revision)
-                && !isSilent(network, masternode, interval);
+                && !isSilent(input, masternode);
     }
 
     /** A restart clears a node's record of signatures, so both the masternode and a witness need enough uptime. */
-    private static boolean isSilent(Network network, Masternode masternode, Duration interval) {
-        Duration enough = interval.multipliedBy(SILENT_BLOCKS + 1L);
+    private static boolean isSilent(ReconcileInput input, Masternode masternode) {
+        Network network = input.network();
+        if (input.hasExtraBlocks()) {
+            // No uptime tells how many blocks a node has seen.
+            return network.isVoter(masternode) && input.processes().missedWhileLive(masternode.name()) > SILENT_BLOCKS;
+        }
+        Duration enough = input.blockInterval().multipliedBy(SILENT_BLOCKS + 1L);
         return network.isVoter(masternode)
                 && hasRunFor(network, masternode, enough)
                 && network.matching(other -> !other.equals(masternode))

@@ -42,7 +42,7 @@ record StartObstacle(ConditionReason reason, String message) {
         return Optional.of(
                 new StartObstacle(
                         ConditionReason.GENESIS_UNSUPPORTED,
-                        "%s cannot read a genesis that names its rule set: use an image of 1.7.0 or later, or, for a new chain, set spec.chain.firstRuleSet to 1"
+                        "%s cannot follow the rule set of the genesis. A new chain falls back to that of 1.7.0, locally with the next timenet up; if this lasts, use an image of 1.7.0 or later, or, for a new chain, set spec.chain.firstRuleSet to 1"
                                 .formatted(desired.image())));
     }
 

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.status;
 
+import io.timecoin.operator.rollout.reconcile.MovedTags;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.PlannedWave;
@@ -56,7 +57,7 @@ public final class StatusBuilder {
                                                 new StableRevision(
                                                         stable.id(),
                                                         stable.image(),
-                                                        context.history().stableFields().hashes()))
+                                                        context.history().stableFields().hashes(), context.history().probation().orElse(null), MovedTags.build(context).orElse(null)))
                                         .orElse(null))
                         .plan(numbered(wait.plan()))
                         .failedRevision(context.history().failed().orElse(null))

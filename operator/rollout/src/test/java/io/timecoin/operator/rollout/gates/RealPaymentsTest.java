@@ -20,7 +20,7 @@ class RealPaymentsTest extends GateFixture {
 
     @BeforeEach
     void runForLongUnderRulesWithClaims() {
-        demands = new GateDemands(Set.of(), Map.of(), Optional.empty(), true, false, ClientDemands.NONE);
+        demands = new GateDemands(Set.of(), Set.of(), Map.of(), Optional.empty(), true, false, ClientDemands.NONE);
         Stream.concat(Stream.of("gold-0"), OTHERS.stream())
                 .forEach(name ->
                         editStatus(

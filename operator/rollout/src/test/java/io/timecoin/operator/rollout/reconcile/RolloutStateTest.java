@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
@@ -67,7 +68,7 @@ class RolloutStateTest {
                 new Transition("abort", IN_PROGRESS + FAILED, state -> state.abort("a request")),
                 new Transition("rollBack", IN_PROGRESS + FAILED + "RolledBack", state -> state.rollBack(ONE, ONE)),
                 new Transition("restartOnStable", BACK, state -> state.restartOnStable(ONE)),
-                new Transition("complete", FORWARD + FAILED + "Complete RolledBack", RolloutState::complete),
+                new Transition("complete", FORWARD + FAILED + "Complete RolledBack", state -> state.complete(Optional.empty())),
                 new Transition("endRolledBack", BACK + "Starting Preflight Failed", RolloutState::endRolledBack),
                 new Transition("endFailedInPlace", FORWARD, RolloutState::endFailedInPlace),
                 new Transition("endFailed", IN_PROGRESS, RolloutState::endFailed),

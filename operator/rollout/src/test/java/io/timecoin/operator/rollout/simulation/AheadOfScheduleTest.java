@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the gates and the deadline make of blocks that come before their slots. All times are virtual. */
+/** What the gates and the deadline make of extra blocks, and of a chain that 1.7.0 has run ahead. All times are virtual. */
 class AheadOfScheduleTest {
     @ParameterizedTest
     @ValueSource(ints = {595, 450, 300, 150, 40})
@@ -23,7 +23,7 @@ class AheadOfScheduleTest {
 
         assertThat(Duration.between(start, rollout.network.now())).isLessThan(Duration.ofMinutes(2));
         assertThat(rollout.network.nodes()).allMatch(node -> node.lastSigned > node.heightAtStart);
-        assertThat(rollout.network.nextSlot()).isBeforeOrEqualTo(rollout.network.now().plus(Duration.ofMinutes(30)));
+        assertThat(rollout.network.nextSlot()).isBeforeOrEqualTo(rollout.network.now().plus(Duration.ofMinutes(10)));
     }
 
     @Test
@@ -39,7 +39,7 @@ class AheadOfScheduleTest {
     }
 
     @Test
-    void aVoteThatIsLateForTheFirstEarlyBlockGetsTheSecond() {
+    void aVoteThatIsLateForTheFirstBlockGetsAnother() {
         ObservedRollout rollout = beforeSlot(500);
         rollout.network.voteLate("gold-0");
 
@@ -48,12 +48,12 @@ class AheadOfScheduleTest {
 
     /** The old process has signed blocks whose slots come after the new one's start. */
     @ParameterizedTest
-    @CsvSource({"GOOD, true, COMPLETE, 2", "GOOD, false, COMPLETE, 2", "NEVER_SIGNS, true, ROLLED_BACK, 0"})
-    void aSecondUpgradeWhileTheChainIsAheadNeedsBlocksOfItsOwn(
-            Behaviour image, boolean nodesAgree, RolloutStep end, int changedNext) {
+    @CsvSource({"GOOD, COMPLETE, 2", "NEVER_SIGNS, ROLLED_BACK, 0"})
+    void anUpgradeOfAChainThatIsTwoSlotsAheadNeedsBlocksOfItsOwn(Behaviour image, RolloutStep end, int changedNext) {
         ObservedRollout rollout = beforeSlot(590);
-        rollout.upgrade(Behaviour.GOOD).toEnd();
-        rollout.network.nodes().forEach(node -> node.isBacklogged = !nodesAgree);
+        rollout.network.follow(4);
+        rollout.network.runAhead(2);
+        rollout.run(Duration.ofSeconds(2));
         rollout.scenario.upgrade("time-node:1.2.0", image);
 
         assertThat(rollout.run(Duration.ofMinutes(5)).changed()).hasSize(1);
@@ -62,15 +62,14 @@ class AheadOfScheduleTest {
     }
 
     @Test
-    void theUpgradeIsFinalizedOnlyAfterABlockOnSchedule() {
-        ObservedRollout rollout = beforeSlot(500);
-        rollout.upgrade(Behaviour.GOOD).toEnd();
-        long height = rollout.network.height();
+    void aChainThatIsTwoSlotsAheadIsHealthyAndOneThatIsFurtherIsNot() {
+        ObservedRollout rollout = beforeSlot(590);
+        rollout.network.follow(4);
+        rollout.network.runAhead(2);
+        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(12)).scenario, "BlocksAdvancing").getStatus()).isEqualTo("True");
 
-        rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
-
-        assertThat(rollout.network.height()).isEqualTo(height + 1);
-        assertThat(rollout.network.missedSlots()).isZero();
+        rollout.network.runAhead(6);
+        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(12)).scenario, "BlocksAdvancing").getReason()).isEqualTo("ChainAheadOfClock");
     }
 
     @ParameterizedTest

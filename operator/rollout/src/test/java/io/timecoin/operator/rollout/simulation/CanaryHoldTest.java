@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import io.timecoin.operator.rollout.gates.GateName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -32,7 +33,7 @@ class CanaryHoldTest {
 
         assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
         assertThat(upgraded(scenario)).containsExactly("free-0");
-        assertThat(scenario.rollout().gates()).extracting(GateStatus::name).hasSize(8).contains("blocks");
+        assertThat(scenario.rollout().gates()).extracting(GateStatus::name).hasSize(GateName.values().length).contains("blocks");
         assertThat(FailureTest.condition(scenario, "Reconciling").getReason()).isEqualTo("AwaitingPromotion");
 
         promote(scenario).runUntil(RolloutStep.COMPLETE);

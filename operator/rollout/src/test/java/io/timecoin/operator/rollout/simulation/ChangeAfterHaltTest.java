@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangeAfterHaltTest {
     private static final String CORRECTED = "time-node:1.2.0";
     private static final List<String> AWAY = List.of("gold-0", "silver-0");
-    private static final Duration HALT = Duration.ofSeconds(70);
+    private static final Duration HALT = Duration.ofSeconds(190);
     private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
 
     @Test
@@ -106,6 +107,18 @@ class ChangeAfterHaltTest {
         rollout.whileAway(List.of("gold-2", "gold-3"), Duration.ofSeconds(45), () -> rollout.upgrade(Behaviour.GOOD));
 
         assertThat(rollout.run(Duration.ofMinutes(5)).changed()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 4"})
+    void votersThatCannotRunGetTheChangeFirstAndTheOthersOnlyIfTheQuorumStaysLost(boolean isCured, int changed) {
+        ObservedRollout rollout = new ObservedRollout(Networks.withRollout(ObservedRollout.voters(4, "10m"), tree -> tree.put("canary", 1).put("promotion", "Manual")));
+        String stable = rollout.scenario.revision();
+        List.of("gold-2", "gold-3").forEach(name -> rollout.network.crashOn(name, revision -> !isCured || revision.equals(stable)));
+
+        assertThat(rollout.upgrade(Behaviour.GOOD).run(Duration.ofSeconds(55)).changed()).isEmpty();
+        assertThat(rollout.run(Duration.ofMinutes(2)).changed()).containsExactly("gold-2", "gold-3");
+        assertThat(rollout.run(Duration.ofSeconds(20)).mostChanged()).isEqualTo(changed);
     }
 
     private static TimeNetworkSpec pausingOnFailure() {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static io.timecoin.operator.rollout.simulation.AheadOfScheduleTest.beforeSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * After early blocks, an upgrade is finalized up to 30 minutes after its rollout. What happens meanwhile must not
+ * An upgrade is finalized after its probation. What happens meanwhile must not
  * cancel that, or the nodes would never agree to the release's rule set. All times are virtual.
  */
 @Tag("slow")
@@ -26,10 +27,9 @@ class DelayedFinalizationTest {
     }
 
     @Test
-    void aMasternodeThatIsAwayAtTheBlockOnScheduleIsFinalizedWhenItIsBack() {
-        long height = rollout.network.height();
+    void aMasternodeThatIsAwayAtTheEndOfTheProbationIsFinalizedWhenItIsBack() {
         rollout.network.breakHost("gold-3", true);
-        rollout.until(() -> rollout.network.height() > height).run(Duration.ofMinutes(1));
+        rollout.until(() -> requireNonNull(rollout.scenario.status().stable()).fallback().isEmpty()).run(Duration.ofMinutes(1));
         assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(1)))).as("while it is away").isEmpty();
 
         rollout.network.breakHost("gold-3", false);
@@ -50,10 +50,10 @@ class DelayedFinalizationTest {
     }
 
     @Test
-    void aLostStatusDoesNotFinalizeTheUpgradeInTheGap() {
+    void aLostStatusDoesNotFinalizeTheUpgradeOnProbation() {
         rollout.scenario.operator.loseStatus();
 
-        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(25)))).isEmpty();
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(9)))).isEmpty();
     }
 
     @Test
@@ -62,9 +62,9 @@ class DelayedFinalizationTest {
         rollout.scenario.operator.runPreflights(_ -> Optional.of(new PreflightResult.Failed("a setting is unknown")));
         rollout.scenario.upgrade("time-node:1.2.0", Behaviour.GOOD);
 
-        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(25)))).isEmpty();
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(9)))).isEmpty();
         assertThat(rollout.scenario.rollout().step()).isEqualTo(RolloutStep.ROLLED_BACK);
-        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(6)))).hasSize(4);
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(12)))).hasSize(4);
     }
 
     @Test
@@ -79,11 +79,11 @@ class DelayedFinalizationTest {
                                 .put("tier", "None")
                                 .put("replicas", 1));
 
-        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(25)))).isEmpty();
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(9)))).isEmpty();
         assertThat(rollout.scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.scenario.rollout().wave()).isZero();
         rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
-        assertThat(rollout.network.cameEarly()).isFalse();
+        
     }
 
     @Test

@@ -89,6 +89,11 @@ final class Downtime {
         }
     }
 
+    /** A change that has failed on probation is no longer the stable revision, on which a voter's fault is excused. */
+    void reopened() {
+        excused.clear();
+    }
+
     void reset() {
         charged = Duration.ZERO;
         lostQuorum = false;

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import java.time.Duration;
 import io.timecoin.operator.rollout.network.Revision;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,8 +14,11 @@ import java.util.Set;
 final class FakeImages {
     private record Key(String revision, Optional<String> pool) {}
 
+    private record LateFault(Duration after, Behaviour behaviour) {}
+
     private final Map<Key, Behaviour> behaviours = new HashMap<>();
     private final Map<Key, Defect> defects = new HashMap<>();
+    private final Map<String, LateFault> lateFaults = new HashMap<>();
     private final Map<String, String> versions = new HashMap<>();
 
     private final Map<String, Behaviour> spoiled = new HashMap<>();
@@ -38,6 +42,10 @@ final class FakeImages {
         defects.put(new Key(revision.id(), pool), defect);
     }
 
+    void define(Revision revision, Duration after, Behaviour behaviour) {
+        lateFaults.put(revision.id(), new LateFault(after, behaviour));
+    }
+
     /** Gives a node that has just started the traits of its revision, and those of its own ailment. */
     void imprint(FakeNode node) {
         Optional<Defect> defect = find(defects, node);
@@ -47,6 +55,9 @@ final class FakeImages {
                 node.crashesOn.test(node.running)
                         ? Behaviour.CRASHES
                         : node.spoiled.or(() -> find(behaviours, node)).orElse(Behaviour.GOOD);
+        Optional<LateFault> late = Optional.ofNullable(lateFaults.get(node.running));
+        node.lateFault = late.map(LateFault::behaviour);
+        node.worksFor = late.map(LateFault::after).orElse(Duration.ZERO);
         node.signsOnce = defect.equals(Optional.of(Defect.SIGNS_ONCE));
         node.abstains = defect.equals(Optional.of(Defect.ABSTAINS));
         node.ignoresPayments = defect.equals(Optional.of(Defect.IGNORES_PAYMENTS));

@@ -1,8 +1,9 @@
 package io.timecoin.operator.rollout.simulation;
 
+import java.util.stream.IntStream;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
-import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.status.DiskSpace;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.VoterAbstention;
@@ -35,6 +36,7 @@ public final class FakeNetwork {
     private static final Duration COMMIT = Duration.ofMillis(100);
     private static final Duration STEP = Duration.ofMillis(100);
     private static final int CATCH_UP_BLOCKS = 20;
+    static final int NEWEST_RULE_SET = 5;
 
     final FakeSeats seats = new FakeSeats();
     final FakePayments payments = new FakePayments();
@@ -48,7 +50,11 @@ public final class FakeNetwork {
     private final Instant genesis;
     private boolean admits;
     private boolean isMainnet;
-    private boolean cameEarly;
+    private int ruleSet = NEWEST_RULE_SET;
+ private boolean isBusy;
+ private long slots;
+ private int extrasSinceSlot;
+ private final List<Long> slotAtHeight = new ArrayList<>(List.of(0L));
     private boolean asks;
     private long withoutQuorum;
     private Instant now;
@@ -218,28 +224,59 @@ public final class FakeNetwork {
         node(name).syncTime = time;
     }
 
-    /** Asks a voter to open the slot of this height now. It refuses as a node does, and forgets it at a restart. */
+    /** Asks a voter for an extra block. It refuses as a node does, and forgets it at a restart. */
     public void requestBlock(String name, long wanted) {
         FakeNode node = node(name);
-        if (node.isSynced(now)
-                && isMember(name)
-                && node.opensEarly
-                && !node.isBacklogged
-                && !node.refusesBlockRequests
-                && wanted == height + 1
-                && EarlySlots.allows(interval, nextSlot(), now.plus(clockError))) {
+        if (hasExtraBlocks() && node.isSynced(now) && isMember(name) && !node.refusesBlockRequests && wanted == height + 1) {
             node.openedHeight = wanted;
         }
     }
 
-    /** Whether the newest block came before its slot. */
-    boolean cameEarly() {
-        return cameEarly;
+    /** Makes every node know the rule sets up to this one, which is in force. */
+    void follow(int rules) {
+        ruleSet = rules;
     }
 
-    /** The others follow once so many have opened the slot that they are no quorum without one of them. */
-    private boolean isOpenedEarly() {
-        return voters().stream().filter(voter -> voter.openedHeight == height + 1).count() > quorum().faultTolerance();
+    boolean hasExtraBlocks() {
+        return Schedule.hasExtraBlocks(ruleSet, interval);
+    }
+
+    /** Sets whether payments flow, for which the voters make extra blocks by themselves. */
+    void keepBusy(boolean busy) {
+        isBusy = busy;
+    }
+
+    /** How many blocks have come on schedule. */
+    long scheduledBlocks() {
+        return slots;
+    }
+
+    /** Decides the next slots now, as 1.7.0 did for a rollout. */
+    void runAhead(int blocks) {
+        for (int i = 0; i < blocks; i++) {
+            decide(false);
+        }
+    }
+
+    /** Makes a revision's nodes work for so long after each start, and then behave so. */
+    void failAfter(Revision revision, Duration time, Behaviour behaviour) {
+        images.define(revision, time, behaviour);
+    }
+
+    private boolean wantsExtraBlock() {
+        boolean hasRoom = Schedule.EXTRA_BLOCK_GAP.multipliedBy(extrasSinceSlot + 1L).compareTo(interval) < 0;
+        return hasExtraBlocks()
+                && hasRoom
+                && (isBusy
+                        || (!changes.isEmpty() && !seats.stalled)
+                        || seats.next(members, this::isAtHead).isPresent()
+                        || voters().stream().anyMatch(voter -> voter.openedHeight == height + 1 || voter.lostDisk.isPresent()));
+    }
+
+    /** With extra blocks, a standby sends heartbeats only after a block that has come since its start. */
+    private boolean isAtHead(String standby) {
+        FakeNode node = node(standby);
+        return node.isSynced(now) && !(hasExtraBlocks() && node.height <= node.heightAtStart);
     }
 
     /**
@@ -490,7 +527,11 @@ public final class FakeNetwork {
         for (FakeNode node : nodes.values()) {
             next = earlier(next, asks && node.waitsToStop ? now : node.nextEvent(now));
         }
-        return canDecide() ? earlier(next, isOpenedEarly() ? now : nextSlot().plus(COMMIT).minus(clockError)) : next;
+        if (!canDecide()) {
+            return next;
+        }
+        next = earlier(next, nextSlot().plus(COMMIT).minus(clockError));
+        return wantsExtraBlock() ? earlier(next, decidedAt.plus(Schedule.EXTRA_BLOCK_GAP)) : next;
     }
 
     private static Instant earlier(Instant one, Instant other) {
@@ -546,39 +587,64 @@ public final class FakeNetwork {
     }
 
     private void crash(FakeNode node) {
+        if (node.isUp(now) && !now.isBefore(node.upAt.plus(node.worksFor))) {
+            node.behaviour = node.lateFault.orElse(node.behaviour);
+        }
         if (!node.stopped && node.isCrashing() && node.isUp(now)) {
             node.restarts++;
             node.hasCrashed = true;
             node.upAt = now.plus(FakeNode.BACK_OFF);
+            if (node.lateFault.isPresent()) {
+                node.startedAt = now;
+                node.heightAtStart = node.height;
+                images.imprint(node);
+            }
         }
     }
 
     /** When the next block is due. */
     Instant nextSlot() {
-        return genesis.plus(interval.multipliedBy(height + 1));
+        return genesis.plus(interval.multipliedBy(slots + 1));
     }
 
     private void decideBlocks() {
         for (int i = 0; i < CATCH_UP_BLOCKS; i++) {
-            Instant slot = nextSlot();
-            boolean isEarly = now.plus(clockError).isBefore(slot.plus(COMMIT));
-            if ((isEarly && !isOpenedEarly()) || !canDecide()) {
+            boolean isExtra = now.plus(clockError).isBefore(nextSlot().plus(COMMIT));
+            if ((isExtra && (now.isBefore(decidedAt.plus(Schedule.EXTRA_BLOCK_GAP)) || !wantsExtraBlock())) || !canDecide()) {
                 return;
             }
-            cameEarly = isEarly;
-            List<FakeNode> voters = voters();
-            height++;
-            decidedAt = now;
-            sign();
-            settle();
-            changeOne();
-            boolean late = now.isAfter(slot.plus(interval));
-            missed += late ? 1 : 0;
-            for (FakeNode voter : voters) {
-                voter.height = height;
-                voter.missedSlots += late ? 1 : 0;
-            }
+            decide(isExtra);
         }
+    }
+
+    private void decide(boolean isExtra) {
+        boolean late = now.isAfter(nextSlot().plus(interval));
+        List<FakeNode> voters = voters();
+        height++;
+        slots += isExtra ? 0 : 1;
+        extrasSinceSlot = isExtra ? extrasSinceSlot + 1 : 0;
+        slotAtHeight.add(slots);
+        decidedAt = now;
+        lead(voters);
+        sign();
+        settle();
+        changeOne();
+        missed += late ? 1 : 0;
+        for (FakeNode voter : voters) {
+            voter.height = height;
+            voter.missedSlots += late ? 1 : 0;
+        }
+    }
+
+    /** The voters take turns, and a round passes to the next if its leader proposes nothing. */
+    private void lead(List<FakeNode> live) {
+        List<String> order = List.copyOf(members);
+        IntStream.range(0, order.size())
+                .mapToObj(round -> order.get((int) ((height + round) % order.size())))
+                .flatMap(name -> Stream.ofNullable(nodes.get(name)))
+                .filter(node -> node.proposes && live.contains(node))
+                .findFirst()
+                .ifPresent(leader -> leader.lastLed = height);
     }
 
     /** A block waits for a late vote only if the quorum needs it. */
@@ -622,7 +688,7 @@ public final class FakeNetwork {
     }
 
     private void changeOne() {
-        seats.takeNext(members, name -> node(name).isSynced(now)).ifPresent(members::add);
+        seats.takeNext(members, this::isAtHead).ifPresent(members::add);
         changes.entrySet().stream()
                 .findFirst()
                 .ifPresent(change -> {
@@ -651,7 +717,7 @@ public final class FakeNetwork {
     }
 
     private Masternode masternode(FakeNode node) {
-        return new FakeObserver(nodes.values(), members, seats, quorum().votes(), genesis, interval, now, isMainnet)
+        return new FakeObserver(nodes.values(), members, seats, quorum().votes(), genesis, interval, now, isMainnet, ruleSet, slotAtHeight, this::isAtHead)
                 .masternode(node);
     }
 }

@@ -31,6 +31,7 @@ final class FakeNode {
     String running = "";
     String version = "";
     String commit = "";
+ Optional<String> digest = Optional.empty();
     Behaviour behaviour = Behaviour.GOOD;
     Instant startedAt = Instant.EPOCH;
     Instant upAt = Instant.MAX;
@@ -98,15 +99,18 @@ final class FakeNode {
     /** What its process read at its start, outside its template, has done to it. */
     Optional<Behaviour> spoiled = Optional.empty();
 
-    /** Whether its release can open a slot early, which 1.6.0 cannot. */
-    boolean opensEarly = true;
+    /** The last height that was decided on its proposal. */
+    long lastLed;
 
-    boolean isBacklogged;
+    /** How long after each start it works, before it turns to {@link #lateFault}. */
+    Duration worksFor = Duration.ZERO;
+
+    Optional<Behaviour> lateFault = Optional.empty();
 
     /** Whether requests for a block fail without a sign in its status, as with a wrong token. */
     boolean refusesBlockRequests;
 
-    /** The height whose slot it has opened on request. */
+    /** The height for which it has accepted a request. */
     long openedHeight;
 
     /** Whether its last restart followed a crash, and not a reboot. */
@@ -228,7 +232,8 @@ final class FakeNode {
         if (upAt.isAfter(now)) {
             return upAt;
         }
-        Instant synced = syncedAt.isAfter(now) ? syncedAt : Instant.MAX;
+        Instant fails = lateFault.isPresent() && !upAt.equals(Instant.MAX) ? upAt.plus(worksFor) : Instant.MAX;
+        Instant synced = syncedAt.isAfter(now) ? syncedAt : fails.isAfter(now) ? fails : Instant.MAX;
         Instant rebuilt = isRebuilding(now) && !rebuildIsStuck ? now.plus(rebuildLeft) : Instant.MAX;
         return synced.isBefore(rebuilt) ? synced : rebuilt;
     }

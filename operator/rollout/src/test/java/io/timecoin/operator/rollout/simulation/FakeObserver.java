@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
+import java.util.function.Predicate;
+import io.timecoin.node.chain.Schedule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
@@ -8,6 +10,7 @@ import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,8 +32,9 @@ record FakeObserver(
         Instant genesis,
         Duration interval,
         Instant now,
-        boolean isMainnet) {
-    private static final int BLOCKS_PER_HEARTBEAT = 5;
+        boolean isMainnet, int ruleSet, List<Long> slotAtHeight, Predicate<String> isAtHead) {
+    private static final List<RecordComponent> COMPONENTS = List.of(NodeStatus.class.getRecordComponents());
+private static final int BLOCKS_PER_HEARTBEAT = 5;
     private static final long MIN_HEARTBEAT_MILLIS = 5_000;
     private static final long MAX_HEARTBEAT_MILLIS = 60_000;
     private static final Duration ACTIVE_FOR = Duration.ofMinutes(3);
@@ -39,7 +43,7 @@ record FakeObserver(
         Optional<Instance> instance =
                 node.stopped
                         ? Optional.empty()
-                        : Optional.of(new Instance(node.instance(), node.running, node.startedAt, node.restarts));
+                        : Optional.of(new Instance(node.instance(), node.running, node.startedAt, node.restarts, node.digest));
         return new Masternode(
                 node.ownName(),
                 node.pool,
@@ -68,7 +72,7 @@ record FakeObserver(
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
         }
-        NodeStatus status = withLostDisk(withRules(withCommit(status(node), node.commit), node.rules), node);
+        NodeStatus status = withLostDisk(withRules(withCommit(status(node), node.commit), node.rules.or(this::chainRules)), node);
         return new Health.Answered(node.disk.map(status::withDisk).orElse(status), now, node.instance());
     }
 
@@ -83,13 +87,26 @@ record FakeObserver(
                 ((ObjectNode) StatusCodec.toTree(status)).set("readiness", StatusCodec.toTree(readiness)).toString());
     }
 
+    /** A chain without extra blocks reports no rules, like the first release. */
+    private Optional<NodeStatus.Rules> chainRules() {
+        return Optional.of(new NodeStatus.Rules(ruleSet, ruleSet, List.of())).filter(_ -> Schedule.hasExtraBlocks(ruleSet, interval));
+    }
+
+    /** It copies the record, because a detour through JSON for each poll would take most of a story's time. */
     private static NodeStatus withRules(NodeStatus status, Optional<NodeStatus.Rules> rules) {
-        return rules.map(known ->
-                        StatusCodec.parse(
-                                ((ObjectNode) StatusCodec.toTree(status))
-                                        .set("rules", StatusCodec.toTree(known))
-                                        .toString()))
-                .orElse(status);
+        if (rules.isEmpty()) {
+            return status;
+        }
+        try {
+            Object[] values = new Object[COMPONENTS.size()];
+            for (int i = 0; i < values.length; i++) {
+                RecordComponent component = COMPONENTS.get(i);
+                values[i] = component.getType() == NodeStatus.Rules.class ? rules.get() : component.getAccessor().invoke(status);
+            }
+            return NodeStatus.class.getConstructor(COMPONENTS.stream().map(RecordComponent::getType).toArray(Class<?>[]::new)).newInstance(values);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("a record has a canonical constructor", e);
+        }
     }
 
     private NodeStatus status(FakeNode node) {
@@ -115,7 +132,7 @@ record FakeObserver(
                                 : List.of())
                 .withStartedAt(node.upAt)
                 .withSeats(seats(node))
-                .withEarlyBlocks(new NodeStatus.EarlyBlocks(node.opensEarly, node.isBacklogged));
+                ;
     }
 
     private NodeStatus.Payments payments(FakeNode node) {
@@ -168,7 +185,7 @@ record FakeObserver(
     }
 
     private Seats.Standby standby(FakeNode node, boolean isSeenByVoter) {
-        boolean heard = isSeenByVoter && node.isSynced(now) && !seats.unheard.contains(node.name);
+        boolean heard = isSeenByVoter && isAtHead.test(node.name) && !seats.unheard.contains(node.name);
         return new Seats.Standby(
                 node.nodeId,
                 node.ownName(),
@@ -189,7 +206,7 @@ record FakeObserver(
                 foreign ? "genesis-main" : "genesis",
                 node.height,
                 "block-" + node.height,
-                Optional.of(genesis.plus(interval.multipliedBy(node.height))),
+                Optional.of(genesis.plus(interval.multipliedBy(slotAtHeight.get((int) Math.min(node.height, slotAtHeight.size() - 1))))),
                 node.missedSlots,
                 recent);
     }
@@ -212,8 +229,7 @@ record FakeObserver(
                 other.nodeId,
                 other.ownName(),
                 heartbeat.filter(last -> !last.plus(ACTIVE_FOR).isBefore(now)).isPresent(),
-                seen(self, other),
-                0,
+                seen(self, other), other.lastLed > self.heightAtStart ? other.lastLed : 0,
                 heartbeat,
                 other.payments.lastVote().filter(self.upAt::isBefore),
                 Optional.empty());

@@ -42,14 +42,16 @@ final class FakeSeats {
 
     /** Removes and returns the next standby that is synced and endorsed by a quorum. */
     Optional<String> takeNext(Set<String> voters, Predicate<String> isAtHead) {
-        int quorum = new Quorum(voters.size()).votes();
-        Optional<String> next =
-                standbys.stream()
-                        .filter(name -> !stalled && !unseated.contains(name) && isAtHead.test(name))
-                        .filter(name -> voters.stream().filter(voter -> endorses(voter, name)).count() >= quorum)
-                        .findFirst();
+        Optional<String> next = next(voters, isAtHead);
         next.ifPresent(standbys::remove);
         return next;
+    }
+
+    Optional<String> next(Set<String> voters, Predicate<String> isAtHead) {
+        return standbys.stream()
+                .filter(name -> !stalled && !unseated.contains(name) && isAtHead.test(name))
+                .filter(name -> voters.stream().filter(voter -> endorses(voter, name)).count() >= new Quorum(voters.size()).votes())
+                .findFirst();
     }
 
     private boolean endorses(String voter, String standby) {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import static io.timecoin.operator.rollout.simulation.ObservedRollout.voters;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,7 +20,7 @@ class FirstBlockTest {
     @Test
     void theFirstWaveWaitsForABlockAndSaysWhenItIsDue() {
         ObservedRollout rollout =
-                new ObservedRollout(ObservedRollout.early(voters(4, "10m"), false)).upgrade(Behaviour.GOOD);
+                onSchedule(voters(4, "10m")).upgrade(Behaviour.GOOD);
 
         rollout.run(Duration.ofMinutes(5));
 
@@ -56,7 +57,7 @@ class FirstBlockTest {
     @Test
     void settingsOfOtherPoolsWaitForABlockOnlyAtTheLimit() {
         ObservedRollout rollout =
-                new ObservedRollout(
+                onSchedule(
                         Networks.edit(
                                 ObservedRollout.withDefaults(Networks.spec(Networks.FOUR), "10m"),
                                 tree -> {
@@ -91,7 +92,7 @@ class FirstBlockTest {
 
     @Test
     void aPlainRestartNeedsOneBlock() {
-        ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
+        ObservedRollout rollout = onSchedule(voters(4, "10m"));
 
         rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
 
@@ -109,7 +110,7 @@ class FirstBlockTest {
 
     @Test
     void aReturnToTheEarlierImageNeedsOneBlock() {
-        ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
+        ObservedRollout rollout = onSchedule(voters(4, "10m"));
         rollout.upgrade(Behaviour.GOOD).toEnd();
         rollout.scenario.upgrade("time-node:1.2.0", Behaviour.GOOD);
         rollout.toEnd();
@@ -120,7 +121,7 @@ class FirstBlockTest {
     /** A server-side apply turns an emptied object into a null, which the API server refuses. */
     @Test
     void theStatusHasNoEmptyObjectOnceEveryVoterIsProven() {
-        ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
+        ObservedRollout rollout = onSchedule(voters(4, "10m"));
         rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
 
         rollout.until(() -> rollout.scenario.rollout().step() == RolloutStep.FINAL_GATE);
@@ -130,12 +131,16 @@ class FirstBlockTest {
     }
 
     private static ObservedRollout withBlockGate(Consumer<ObjectNode> change) {
-        return new ObservedRollout(
+        return onSchedule(
                 Networks.withRollout(voters(4, "10m"), tree -> change.accept(tree.withObject("/gates/blocks"))));
     }
 
     private static long blocksUntilAllAreChanged(ObservedRollout rollout) {
         long before = rollout.network.height();
         return rollout.untilChanged(4).network.height() - before;
+    }
+
+    private static ObservedRollout onSchedule(TimeNetworkSpec spec) {
+        return new ObservedRollout(ObservedRollout.early(spec, false));
     }
 }

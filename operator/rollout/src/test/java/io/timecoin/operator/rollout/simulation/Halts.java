@@ -28,6 +28,7 @@ final class Halts {
     private boolean hasRestartedAny;
     private boolean beganHalted;
     private boolean wasHalted;
+ private boolean endedHalted;
 
     Halts(FakeNetwork network) {
         this.network = network;
@@ -80,6 +81,7 @@ final class Halts {
 
     /** Notes that a rollout has ended, so that the next one must earn its own exemption. */
     void end() {
+ endedHalted = wasHalted;
         hasRestartedAny = false;
         beganHalted = false;
         wasHalted = false;
@@ -93,6 +95,11 @@ final class Halts {
     /** Whether the rollout replaces all masternodes together: by the spec, or because it began on a halted chain. */
     boolean isAllAtOnce() {
         return isAllAtOnce || beganHalted;
+    }
+
+    /** Whether the chain has been halted during the rollout, or the one that has just ended. */
+    boolean hasSeenHalt() {
+        return wasHalted || endedHalted;
     }
 
     /** Whether any voter may get the spec's revision now. */

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import java.time.Instant;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.simulation.FakeRevisions.Template;
@@ -17,6 +18,10 @@ final class Ledger {
     private final FakeNetwork network;
     private TimeNetworkSpec stable;
     private String stableId;
+ private TimeNetworkSpec fallback;
+ private boolean isNewImage;
+ private Instant completedAt = Instant.EPOCH;
+ private long slotsAtCompletion;
     private final Set<String> completedImages = new HashSet<>();
 
     /** The masternodes that were restarted since the network was last at rest. */
@@ -28,16 +33,42 @@ final class Ledger {
     Ledger(Scenario scenario) {
         this.scenario = scenario;
         network = scenario.network;
+ fallback = scenario.spec();
         stable = scenario.spec();
         stableId = Revision.of(stable).id();
         completedImages.add(stable.image());
     }
 
+    /** Whether a new image completed in waves less than ten minutes ago, or no block has come on schedule since. */
+    boolean isOnProbation() {
+        return isNewImage && (network.now().isBefore(completedAt.plusSeconds(595)) || network.scheduledBlocks() == slotsAtCompletion);
+    }
+
+    /** Notes that the change which completed last has failed after all. */
+    void reopened() {
+        if (isNewImage) {
+            completedImages.remove(stable.image());
+        }
+        stable = fallback;
+        stableId = Revision.of(stable).id();
+        isNewImage = false;
+    }
+
     void completed() {
+        if (!scenario.revision().equals(stableId)) {
+            fallback = stable;
+            isNewImage = !hasCompleted(scenario.spec().image()) && !scenario.operator.halts.hasSeenHalt();
+            completedAt = network.now();
+            slotsAtCompletion = network.scheduledBlocks();
+        }
         stable = scenario.spec();
         stableId = Revision.of(stable).id();
         completedImages.add(stable.image());
         touched.clear();
+    }
+
+    void endProbation() {
+        isNewImage = false;
     }
 
     void rolledBack() {

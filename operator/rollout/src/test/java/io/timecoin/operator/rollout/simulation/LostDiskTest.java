@@ -24,8 +24,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LostDiskTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
+    /** Under rule set 4, the wait lasts for several slots. */
     private static ObservedRollout running(int voters) {
-        return new ObservedRollout(ObservedRollout.early(ObservedRollout.voters(voters, "10m"), false));
+        ObservedRollout rollout = new ObservedRollout(ObservedRollout.voters(voters, "10m"));
+        rollout.network.follow(4);
+        return rollout;
     }
 
     private static Condition condition(ObservedRollout rollout, ConditionType type) {

@@ -42,7 +42,7 @@ final class ObservedRollout {
                 });
     }
 
-    /** Returns the spec with early blocks allowed, or with every block at its slot. */
+    /** Returns the spec with extra blocks requested, or with every block at its slot. */
     static TimeNetworkSpec early(TimeNetworkSpec spec, boolean isAllowed) {
         return Networks.withRollout(spec, tree -> tree.withObject("/gates/blocks").put("early", isAllowed));
     }

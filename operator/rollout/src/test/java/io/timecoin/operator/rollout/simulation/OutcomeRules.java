@@ -99,6 +99,12 @@ final class OutcomeRules {
     void check(RolloutEvent event) {
         switch (event.reason()) {
             case ROLLOUT_FAILED -> {
+                if (event.message().contains("failed on probation")) {
+                    onlyAFaultEndsAProbation(event);
+                    ledger.reopened();
+ downtime.reopened();
+                    isAtRest = false;
+                } else 
                 if (!isBad()) {
                     onlyRealTroubleFailsAGoodRevision(event);
                 }
@@ -108,7 +114,7 @@ final class OutcomeRules {
             }
             case ROLLBACK_FAILED -> {
                 // A pool that the stable revision lacks keeps its fault.
-                if (network.nodes().stream().allMatch(node -> faultOf(node).isEmpty())) {
+                if (network.nodes().stream().allMatch(node -> faultOf(node).isEmpty() && node.lateFault.isEmpty())) {
                     onlyRealTroubleFailsAGoodRevision(event);
                 }
                 noLostHostIsBlamed(event.message());
@@ -126,7 +132,7 @@ final class OutcomeRules {
     private boolean isBad() {
         return !ledger.faultsOf(scenario.revision()).isEmpty()
                 || isMistyped()
-                || network.nodes().stream().anyMatch(node -> node.spoiled.isPresent());
+                || network.nodes().stream().anyMatch(node -> node.spoiled.isPresent() || node.lateFault.isPresent());
     }
 
     private boolean isMistyped() {
@@ -141,6 +147,11 @@ final class OutcomeRules {
         assertThat(downtime.justifiesAFailure())
                 .withFailMessage("a good revision fails after %s: %s", downtime, failure.message())
                 .isTrue();
+    }
+
+    private void onlyAFaultEndsAProbation(RolloutEvent failure) {
+        assertThat(network.nodes()).withFailMessage("a probation fails without a fault: %s", failure.message())
+                .anyMatch(node -> node.behaviour != Behaviour.GOOD || node.hasCrashed || node.restarts > 2 || !node.proposes);
     }
 
     private void noLostHostIsBlamed(String failure) {

@@ -45,11 +45,11 @@ final class Perils {
         network = world.network;
     }
 
-    /** May give the network a node of a release without early blocks, and a voter that is far from the others. */
+    /** May give the network a rule set without extra blocks, and a voter that is far from the others. */
     void prepare() {
-        if (dice.oneIn(8)) {
-            world.note("a release without early blocks");
-            network.nodes().forEach(node -> node.opensEarly = false);
+        if (dice.oneIn(4)) {
+            world.note("a rule set without extra blocks");
+            network.follow(4);
         }
         if (dice.oneIn(4)) {
             String name = dice.pick(world.ledger.voters()).name;
@@ -65,7 +65,7 @@ final class Perils {
         switch (dice.below(12)) {
             case 0 -> loseStatus();
             case 1 -> reboot();
-            case 2 -> backlog();
+            case 2 -> payments();
             default -> {}
         }
     }
@@ -89,7 +89,7 @@ final class Perils {
         caretaker.followTheConditions();
     }
 
-    private boolean isHealthy() {
+    boolean isHealthy() {
         return world.isTrue(ConditionType.ROLLOUT_COMPLETE)
                 && world.isTrue(ConditionType.SCALED)
                 && !scenario.isSuspended()
@@ -297,11 +297,10 @@ final class Perils {
         }
     }
 
-    private void backlog() {
-        world.note("a backlog of payments");
-        List<FakeNode> nodes = List.copyOf(network.nodes());
-        nodes.forEach(node -> node.isBacklogged = true);
-        world.after(blocks(1 + dice.below(2)), () -> nodes.forEach(node -> node.isBacklogged = false));
+    private void payments() {
+        world.note("payments flow");
+        network.keepBusy(true);
+        world.after(dice.seconds(30, 120, 400), () -> network.keepBusy(false));
     }
 
     private Perils rollOut(Fault fault) {
@@ -319,11 +318,11 @@ final class Perils {
     }
 
     /** Promotes canaries, so that a hold does not hide how far the change would spread. */
-    private void untilAtRest() {
+    void untilAtRest() {
         untilAtRestOr(() -> false);
     }
 
-    private void untilAtRestOr(BooleanSupplier condition) {
+    void untilAtRestOr(BooleanSupplier condition) {
         world.passUntil(
                 longWait(),
                 () -> {

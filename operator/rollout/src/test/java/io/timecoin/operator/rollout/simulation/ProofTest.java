@@ -44,7 +44,7 @@ class ProofTest {
         this.isEarly = isEarly;
     }
 
-    /** The sample has the default of a mainnet. The generated stories of every push have early blocks too. */
+    /** The sample has the default of a mainnet. The generated stories of every push have extra blocks too. */
     static List<Boolean> timings() {
         return Boolean.getBoolean("matrices.sampled") ? List.of(false) : List.of(true, false);
     }

@@ -108,7 +108,7 @@ final class RolloutProperties {
                         .map(action -> restart(read, (Action.Assign) action))
                         .toList();
         spreadRules.check(restarts);
-        EarlyBlockRules.check(scenario, decision.actions());
+        RequestRules.check(scenario, ledger, decision.actions());
         restarts.forEach(workingQuorum::restarting);
         if (decision.actions().stream()
                 .anyMatch(action ->

@@ -105,8 +105,7 @@ final class SharedChain {
     List<RolloutStep> toEnd() {
         step();
         until(() -> rollouts().allMatch(rollout -> rollout.completedAt() != null));
-        assertThat(operators.stream().flatMap(one -> one.actions().stream()))
-                .noneMatch(Action.RequestBlock.class::isInstance);
+        
         return rollouts().map(RolloutStatus::step).toList();
     }
 

@@ -127,10 +127,11 @@ class UpgradeTest {
 
     @Test
     void nodesAreFinalizedOnceTheWholeNetworkIsUpgraded() {
-        Scenario scenario = Scenario.running(FOUR);
+        Scenario scenario = Scenario.running(Networks.withRollout(FOUR, rollout -> rollout.put("probation", "15s")));
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
         int before = scenario.operator.actions().size();
+        assertThat(scenario.run(Duration.ofSeconds(10)).operator.actions()).as("on probation").hasSize(before);
         scenario.run(Duration.ofSeconds(30));
 
         assertThat(scenario.operator.actions().subList(before, before + 4))

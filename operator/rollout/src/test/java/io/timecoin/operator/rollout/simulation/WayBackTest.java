@@ -67,13 +67,13 @@ class WayBackTest {
     @Test
     void anAutomaticRollbackRestartsNoVoterOnAnImageThatLacksTheRuleSet() {
         rollout.upgrade(Behaviour.NEVER_SIGNS).untilChanged(1);
-        network.names().forEach(name -> network.reportRules(name, new NodeStatus.Rules(2, 2, List.of())));
+        network.names().forEach(name -> network.reportRules(name, new NodeStatus.Rules(6, 6, List.of())));
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.FAILED);
         assertThat(rollout.changed()).hasSize(1);
         assertThat(rollout.scenario.eventMessages(EventReason.ROLLBACK_FAILED))
                 .singleElement()
                 .asString()
-                .contains("knows rule sets up to 1");
+                .contains("knows rule sets up to 5");
     }
 }

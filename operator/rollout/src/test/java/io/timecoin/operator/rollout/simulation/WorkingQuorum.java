@@ -86,6 +86,6 @@ final class WorkingQuorum {
                             NEVER_APPROVES ->
                             false;
                 };
-        return !node.isAiling && (!works || node.abstains || node.imageMissing || node.unschedulable);
+        return !node.isAiling && node.lateFault.isEmpty() && (!works || node.abstains || node.imageMissing || node.unschedulable);
     }
 }

@@ -156,6 +156,11 @@ final class World {
         return !ledger.faultsOf(Revision.of(ledger.stable()).id()).isEmpty();
     }
 
+    /** Whether nothing is scheduled to happen, and the operator is there. */
+    boolean isIdle() {
+        return agenda.isEmpty() && !leaders.areAway();
+    }
+
     boolean isTrue(ConditionType type) {
         return type.isTrueIn(scenario.status());
     }

@@ -20,8 +20,8 @@ public sealed interface ProcessStep {
     /** The maximum delay before a crashed process is restarted. */
     Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-    /** The uptime after which the count of consecutive crashes is reset. */
-    Duration BACKOFF_RESET = Duration.ofSeconds(60);
+    /** The uptime after which the count of consecutive crashes is reset. It is that of Kubernetes, and of a probation. */
+    Duration BACKOFF_RESET = Duration.ofMinutes(10);
 
     /**
      * Starts the process.

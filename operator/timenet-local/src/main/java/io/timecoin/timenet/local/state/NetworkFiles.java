@@ -109,8 +109,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
     public boolean isGenesisToBeRewritten(TimeNetwork wanted) {
         ChainSpec chain = wanted.getSpec().chain();
         Optional<Genesis> genesis = StateFiles.readText(network.genesis()).map(Genesis::parse);
-        if (genesis.filter(known -> FirstRuleSet.differs(chain, known)).isPresent()
-                && FirstRuleSet.isRefused(network.status())) {
+        if (genesis.filter(known -> FirstRuleSet.isToBeCorrected(wanted.getSpec(), network.status(), known)).isPresent()) {
             return true;
         }
         Optional<String> contradiction = genesis.flatMap(known -> ChainSettings.contradiction(chain, known));
@@ -123,7 +122,11 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
     /** Writes the genesis again for the same keys, and forgets the start that failed. The network must be down. */
     public void rewriteGenesis(TimeNetwork wanted, PortBlock ports) throws IOException {
         network.nodes().forEach(NodeFolder::retire);
-        StateFiles.writeText(network.genesis(), genesis(wanted, new NodeProvisioner(network, ports).prepare(wanted)));
+        TimeNetwork refused = new TimeNetwork();
+        refused.setMetadata(wanted.getMetadata());
+        refused.setSpec(wanted.getSpec());
+        refused.setStatus(network.status());
+        StateFiles.writeText(network.genesis(), genesis(refused, new NodeProvisioner(network, ports).prepare(wanted)));
         StateFiles.delete(network.statusFile());
     }
 

@@ -1,5 +1,6 @@
 package io.timecoin.timenet.local.state;
 
+import io.timecoin.node.settings.LostList;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -96,6 +97,14 @@ public final class NodeFiles {
         Path file = network.peers().resolveSibling(RecoveryList.FILE);
         if (!accepted.isEmpty() || Files.exists(file)) {
             writeIfChanged(file, RecoveryList.render(accepted));
+        }
+    }
+
+    /** Writes the node IDs of the voters that are declared lost where nodes look for them. */
+    public static void writeLost(NetworkFolder network, List<String> ids) {
+        Path file = network.peers().resolveSibling(LostList.FILE);
+        if (!ids.isEmpty() || Files.exists(file)) {
+            writeIfChanged(file, LostList.render(ids));
         }
     }
 

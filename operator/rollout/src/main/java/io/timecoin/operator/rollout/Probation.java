@@ -1,0 +1,205 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.operator.rollout.network.ContainerState;
+import java.time.Duration;
+import java.time.Instant;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
+import java.util.List;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.node.status.NodeStatus;
+import org.jspecify.annotations.Nullable;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
+import java.util.Optional;
+import io.timecoin.operator.rollout.reconcile.Outages;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.crds.v1alpha1.status.ProbationStatus;
+import io.timecoin.operator.rollout.reconcile.ProvenVoters;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.network.RevisionFields;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.SuspectedFault;
+import io.timecoin.crds.v1alpha1.TimeSpan;
+import java.util.TreeMap;
+import java.time.temporal.ChronoUnit;
+import java.util.function.BinaryOperator;
+/**
+ * Watches a change after its rollout has completed (rollout-reference.md, Probation). The gates see a masternode for
+ * seconds, so a fault that begins later still fails the change, by the limits of a rollout.
+ */
+final class Probation {
+    /** Also the time after which Kubernetes takes a container that has crashed for healthy again. */
+    private static final Duration DEFAULT_LENGTH = Duration.ofMinutes(10);
+
+    /** A fault that nobody has looked at for this long may have ended in between. */
+    private static final Duration LONGEST_GAP = Duration.ofMinutes(1);
+
+    /** Time for a block to be decided and polled. */
+    private static final Duration BLOCK_TIME = Duration.ofSeconds(10);
+
+    private final ReconcileContext context;
+    private final Network network;
+    private final ProbationStatus stored;
+
+    /** The masternodes that a rollback would restart. */
+    private final List<Masternode> changed;
+
+    private Probation(ReconcileContext context, ProbationStatus stored) {
+        this.context = context;
+        this.stored = stored;
+        network = context.network();
+        RevisionFields previous = new RevisionFields(new TreeMap<>(stored.previousFields()));
+        changed = network.masternodes(one -> !one.hibernated() && !one.hasTemplateOf(stored.previousRevision())
+                && (!previous.isKnown() || previous.hasPool(one.pool())));
+    }
+
+    /** Returns the probation of the rollout that is completing. A plain restart leaves that of its revision running. */
+    static Optional<ProbationStatus> after(ReconcileContext context) {
+        RolloutStatus rollout = context.rollout().orElseThrow();
+        if (context.history().isStable(rollout.revision())) {
+            return context.history().probation();
+        }
+        Instant now = context.now();
+        return context.stable()
+                .filter(_ -> length(context).isPositive() && !context.isRevert() && !rollout.onHaltedChain())
+                .map(previous -> new ProbationStatus(
+                        now.plus(length(context)).truncatedTo(ChronoUnit.SECONDS),
+                        context.network().headSlot().filter(now::isBefore).orElse(now),
+                        previous.id(), previous.image(), context.history().stableFields().hashes(),
+                        context.proof().paymentsWereStopped(), null, null));
+    }
+
+    private static Duration length(ReconcileContext context) {
+        return Optional.ofNullable(context.input().spec().rollout().probation()).map(TimeSpan::duration).orElse(DEFAULT_LENGTH);
+    }
+
+    /** Runs between rollouts. It fails the change, or leaves the next move open. */
+    static PartialDecision evaluate(ReconcileContext context) {
+        return context.history().runningProbation()
+                .filter(_ -> context.active().isEmpty())
+                .map(running -> new Probation(context, running).evaluate())
+                .orElse(PartialDecision.of(context));
+    }
+
+    private PartialDecision evaluate() {
+        if (length(context).isZero()) {
+            return record(stored.passed(context.now()));
+        }
+        if (!canFail()) {
+            return goOn();
+        }
+        Optional<Obstacle> crash = crashLoop();
+        if (crash.isPresent()) {
+            return fail(crash.get());
+        }
+        List<Obstacle> faults = changed.stream().flatMap(one -> faultOf(one).stream()).toList();
+        List<String> faulty = faults.stream().flatMap(fault -> fault.masternodes().stream()).toList();
+        Optional<Obstacle> noBlock = noBlock();
+        Optional<Obstacle> first = faults.stream().findFirst().map(fault -> new Obstacle(fault.message(), faulty)).or(() -> noBlock);
+        if (first.isEmpty()) {
+            return goOn();
+        }
+        int voters = network.count(one -> network.isVoter(one) && faulty.contains(one.name()));
+        SuspectedFault fault = follow(first.get(), noBlock.isPresent() || voters > network.quorum().faultTolerance());
+        boolean hasLasted = isOlder(fault.since(), context.input().spec().rollout().progressDeadline().duration())
+                || isOlder(fault.outageSince(), Outages.NO_BLOCK_LIMIT);
+        return hasLasted ? fail(first.get()) : record(stored.with(stored.until(), fault));
+    }
+
+    /** A later edit has a rollout of its own, and an image that lacks the rule set in force is no way back. */
+    private boolean canFail() {
+        return context.history().isStable(context.input().desired().id())
+                && KnownRules.refusal(context.input().previous(), stored.previousImage()).isEmpty();
+    }
+
+    /** A process that has ended by itself may end again, so its successor is watched for the whole time too. */
+    private PartialDecision goOn() {
+        Instant until = changed.stream()
+                .flatMap(one -> one.instance().stream())
+                .filter(running -> running.restarts() > 0 && canFail())
+                .map(running -> running.startedAt().plus(length(context)).truncatedTo(ChronoUnit.SECONDS))
+                .reduce(stored.until(), BinaryOperator.maxBy(Instant::compareTo));
+        boolean hasPassed = !context.now().isBefore(until) && network.headSlot().filter(stored.afterSlot()::isBefore).isPresent();
+        return record(hasPassed ? stored.passed(context.now()) : stored.with(until, null));
+    }
+
+    /** A process that lasts for minutes is seldom seen between two starts. */
+ private Optional<Obstacle> crashLoop() {
+        return changed.stream().filter(Masternode::hasCrashedOften).findFirst().map(one -> Obstacle.of(
+                "version: %s is in a crash loop%s".formatted(one.name(), one.container() instanceof ContainerState.Waiting waiting ? waiting.detail() : ""), one.name()));
+    }
+
+    private Optional<Obstacle> faultOf(Masternode one) {
+        Optional<NodeStatus> status = network.statusOf(one);
+        return status.flatMap(NodeStatus::halted).map(why -> "ready: %s has halted: %s".formatted(one.name(), why))
+                .or(() -> Optional.of("version: %s has crashed".formatted(one.name()))
+                        .filter(_ -> one.container() instanceof ContainerState.Waiting waiting && waiting.hasCrashed()))
+                .or(() -> Optional.of("ready: %s runs, and is down".formatted(one.name())).filter(_ -> isDownByItself(one)))
+                .or(() -> Optional.of("blocks: %s signs no blocks".formatted(one.name())).filter(_ -> context.proven().isSilent(one)))
+                .or(() -> Optional.of("payments: %s approves no payments".formatted(one.name())).filter(_ -> refusesPayments(one)))
+                .map(message -> Obstacle.of(message, one.name()));
+    }
+
+    /**
+     * A node that is cut off, rebuilds its data, or syncs to a new volume still answers, and a dead host leaves its Pods
+     * ready for a while. That leaves the node that hangs, and the one that has peers and does not keep up with them.
+     */
+    private boolean isDownByItself(Masternode one) {
+        if (!(one.container() instanceof ContainerState.Running)) {
+            return false;
+        }
+        boolean hasSynced = context.input().processes().hasSigned(one.name());
+        return Outages.isSilent(network, one)
+                || (hasSynced && network.isDown(one) && !network.lacksQuorum() && one.status().isPresent() && network.connections().isSeen(one.name()) && !one.ready());
+    }
+
+    /** A lost store or a full mempool says nothing about the change. */
+    private boolean refusesPayments(Masternode one) {
+        return !stored.paymentsWereStopped()
+                && network.isVoter(one)
+                && network.isLive(one)
+                && !network.lacksQuorum()
+                && !ProvenVoters.isSeenToApprove(network, one)
+                && network.statusOf(one).filter(status -> status.payments().waitsForBlocks()).isEmpty();
+    }
+
+    /** Only the own voters are known to run the change, so they must be a quorum. */
+    private Optional<Obstacle> noBlock() {
+        Duration wait = context.input().blockInterval().plus(BLOCK_TIME);
+        Instant seenAt = context.input().chain().status().slotSeenAt();
+        return network.headSlot()
+                .filter(slot -> isOlder(slot, wait) && isOlder(seenAt, wait))
+                .filter(_ -> network.hasOwnQuorum() && changed.stream().anyMatch(network::isVoter))
+                .map(slot -> Obstacle.of("blocks: block %d was due at %s, and a live quorum has not decided it"
+                        .formatted(network.height() + 1, slot.plus(context.input().blockInterval()))));
+    }
+
+    private SuspectedFault follow(Obstacle seen, boolean isOutage) {
+        Instant now = context.now();
+        Duration polls = context.input().spec().rollout().gates().interval().duration();
+        Optional<SuspectedFault> known = Optional.ofNullable(stored.fault()).filter(fault -> !isOlder(fault.seenAt(), LONGEST_GAP.plus(polls)));
+        return new SuspectedFault(
+                seen.message(),
+                known.map(SuspectedFault::since).orElse(now),
+                isOutage ? known.map(SuspectedFault::outageSince).orElse(now) : null,
+                // Recording every poll would write the status at every reconcile.
+                known.map(SuspectedFault::seenAt).filter(at -> !isOlder(at, BLOCK_TIME)).orElse(now));
+    }
+
+    private boolean isOlder(@Nullable Instant time, Duration age) {
+        return time != null && !context.now().isBefore(time.plus(age));
+    }
+
+    private PartialDecision record(ProbationStatus next) {
+        return PartialDecision.of(context, state -> state.recordProbation(next));
+    }
+
+    /** The rollback's waves are planned by the next reconcile, which a pause may suspend. */
+    private PartialDecision fail(Obstacle cause) {
+        List<String> away = changed.stream().filter(one -> network.isDown(one) && one.isGone()).map(Masternode::name).toList();
+        PartialDecision failed = PartialDecision.of(context, state -> state.reopen(changed.stream().map(Masternode::name).toList(), away))
+                .then(reopened -> RolloutFailureHandler.fail(reopened, new Move.Fail(cause), "on probation"));
+        return failed.to(new Move.Wait());
+    }
+}
