@@ -1,5 +1,6 @@
 package io.timecoin.console;
 
+import io.timecoin.crds.v1alpha1.status.PlannedWave;
 import static io.timecoin.console.RawHttp.LOCAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -185,16 +186,14 @@ class ConsoleTest {
 
     @Test
     void aRunningRolloutListsItsWaves() throws IOException {
-        network.events = List.of("2026-01-01T00:00:00Z WaveStarted: wave 1 of 3: gold-00 to node:2; 3 live");
+        
         network.status =
                 TimeNetworkStatus.builder()
                         .rollout(
                                 RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
-                                        .wave(2)
-                                        .waves(3)
-                                        .upgrading(List.of("gold-01"))
-                                        .build())
-                        .members(List.of(member("gold-00", "new"), member("gold-01", "old"), member("gold-02", "old")))
+                                        .wave(2).waves(3).upgrading(List.of("gold-01"))
+ .waveList(List.of(new PlannedWave(1, List.of("gold-00")), new PlannedWave(2, List.of("gold-01")), new PlannedWave(3, List.of("gold-02")))).build())
+ .members(List.of(member("gold-00", "new"), member("gold-01", "old"), member("gold-02", "old")))
                         .build();
         restartConsole();
 
@@ -308,7 +307,7 @@ class ConsoleTest {
                         .rollout(
                                 RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
-                                        .waitingFor("version: gold-01" + silent)
+                                        .waitingFor("version: gold-01" + silent).waitsAt("version")
                                         .awaitedMasternodes(List.of("gold-01"))
                                         .gates(
                                                 List.of(
@@ -340,7 +339,7 @@ class ConsoleTest {
                                                         new GateStatus("version", true, null),
                                                         new GateStatus("ready", false, "gold-01 is not ready"),
                                                         new GateStatus("agreement", true, null)))
-                                        .waitingFor("ready: gold-01 is not ready")
+                                        .waitingFor("ready: gold-01 is not ready").waitsAt("ready")
                                         .awaitedMasternodes(List.of("gold-01"))
                                         .failure("stability: gold-02: no pong from gold-00 yet")
                                         .failedMasternodes(List.of("gold-02"))

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Min;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
 
-/** A wave of a pending change. */
+/** A wave of a change. */
 @ApiBlock
 public record PlannedWave(
         @JsonPropertyDescription("Wave number, from 1.") @Min(1) int wave,

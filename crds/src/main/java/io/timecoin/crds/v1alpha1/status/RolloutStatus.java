@@ -97,9 +97,16 @@ public record RolloutStatus(
                 @Nullable CheckJobStatus job,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. What each pool has served to clients on the stable revision.")
-                List<ServedClients> clients) {
+                List<ServedClients> clients,
+        @JsonPropertyDescription("The waves of the rollout or rollback in progress: those that have passed, the current one, and a forecast of the others.")
+                List<PlannedWave> waveList,
+        @JsonPropertyDescription("Name of the gate that waitingFor describes, or nextBlock while a restart waits for a block that is due. Absent in any other wait.")
+                @Nullable String waitsAt) {
+    /** The value of {@link #waitsAt} while the first of the awaited masternodes restarts only after the next block. */
+    public static final String NEXT_BLOCK = "nextBlock";
 
     public RolloutStatus {
+        waveList = waveList == null ? List.of() : List.copyOf(waveList);
         requireNonNull(revision, "status.rollout.revision");
         requireNonNull(image, "status.rollout.image");
         requireNonNull(step, "status.rollout.step");
@@ -159,7 +166,7 @@ public record RolloutStatus(
                 .rebuilds(rebuilds)
                 .stableHadFailed(stableHadFailed)
                 .job(job)
-                .clients(clients);
+                .clients(clients).waveList(waveList).waitsAt(waitsAt);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -205,6 +212,8 @@ public record RolloutStatus(
         private @Nullable Boolean stableHadFailed;
         private @Nullable CheckJobStatus job;
         private List<ServedClients> clients = List.of();
+ private List<PlannedWave> waveList = List.of();
+ private @Nullable String waitsAt;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -398,6 +407,16 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder waveList(List<PlannedWave> waveList) {
+            this.waveList = waveList;
+            return this;
+        }
+
+        public Builder waitsAt(@Nullable String waitsAt) {
+            this.waitsAt = waitsAt;
+            return this;
+        }
+
         public Builder clients(List<ServedClients> clients) {
             this.clients = clients;
             return this;
@@ -444,8 +463,7 @@ public record RolloutStatus(
                     timers,
                     rebuilds,
                     stableHadFailed,
-                    job,
-                    clients);
+                    job, clients, waveList, waitsAt);
         }
     }
 }

@@ -20,7 +20,7 @@ record EventLine(String reason, String message) {
         return LINE.matcher(line).results().findFirst().map(found -> new EventLine(found.group(1), found.group(2)));
     }
 
-    Optional<RolloutEvent> ofRollout() {
+    private Optional<RolloutEvent> ofRollout() {
         return Stream.of(EventReason.values())
                 .filter(known -> known.text().equals(reason))
                 .findFirst()

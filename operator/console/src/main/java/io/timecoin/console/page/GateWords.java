@@ -8,7 +8,6 @@ import io.timecoin.operator.rollout.gates.Silence;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
-import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +39,7 @@ final class GateWords {
     /** Returns the gate whose result the rollout waits for. The results stay in the status during any other wait. */
     static Optional<GateStatus> awaitedGate(RolloutStatus rollout) {
         return rollout.gates().stream()
-                .filter(gate -> (gate.name() + ": " + gate.message()).equals(rollout.waitingFor()))
+                .filter(gate -> gate.name().equals(rollout.waitsAt()))
                 .findFirst();
     }
 
@@ -69,8 +68,7 @@ final class GateWords {
     }
 
     private static Optional<String> atBlock(RolloutStatus rollout) {
-        return rollout.upgrading().stream()
-                .filter(name -> RolloutText.nextBlock(name).equals(rollout.waitingFor()))
+        return rollout.awaitedMasternodes().stream().filter(_ -> RolloutStatus.NEXT_BLOCK.equals(rollout.waitsAt()))
                 .findFirst()
                 .map(name -> "%s waits for the next block before it restarts %s".formatted(step(rollout), name));
     }

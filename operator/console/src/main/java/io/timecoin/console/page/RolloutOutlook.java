@@ -3,8 +3,6 @@ package io.timecoin.console.page;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.forecast.WaveList;
-import io.timecoin.operator.rollout.reconcile.RolloutEvent;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,11 +14,8 @@ import java.util.Optional;
 record RolloutOutlook(
         HealthSummary health, WaveList waves, Optional<PendingRollout> pending, Optional<Blockage> blockage) {
     static RolloutOutlook of(NetworkSnapshot snapshot) {
-        List<RolloutEvent> events =
-                snapshot.events().stream()
-                        .flatMap(line -> EventLine.parse(line).flatMap(EventLine::ofRollout).stream())
-                        .toList();
-        WaveList waves = WaveList.of(snapshot.network(), events, snapshot.at());
+        
+        WaveList waves = WaveList.of(snapshot.network());
         HealthSummary health = withTotal(snapshot.health(), waves);
         return new RolloutOutlook(health, waves, PendingRollout.of(snapshot), Blockage.of(health, snapshot.stopped()));
     }

@@ -69,7 +69,7 @@ final class RolloutPage {
                     waves.addObject()
                             .put("wave", wave.number())
                             .put("state", state(wave))
-                            .put("unnamed", wave.unnamed());
+                            ;
             wave.masternodes().forEach(entry.putArray("masternodes")::add);
         }
     }

@@ -50,9 +50,9 @@ function step(state, title, subject, [label, details] = [state, ""]) {
 
 const links = names => names.map(name => html`${masternodeLink(name)} `);
 
-function members({masternodes, unnamed}) {
+function members({masternodes}) {
   if (masternodes.length <= NAMES) {
-    return html`${links(masternodes)}${unnamed > 0 ? html`<span class="quiet">and ${unnamed} more</span>` : ""}`;
+    return html`${links(masternodes)}`;
   }
   return html`<details><summary>${count(masternodes.length, "masternode")}</summary>${links(masternodes)}</details>`;
 }

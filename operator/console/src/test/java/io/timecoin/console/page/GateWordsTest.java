@@ -1,5 +1,6 @@
 package io.timecoin.console.page;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
@@ -28,14 +29,14 @@ class GateWordsTest {
             delimiter = '|',
             textBlock =
                     """
-                    UPGRADING  | wave 1/4   | 10  | version: free-0 does not answer                  | wave 1 of 4 waits for its masternodes to start (free-0 is restarting)
-                    UPGRADING  | wave 1/4   | 10  | stability: undisturbed for 2.0s, expected 20.0s  | wave 1 of 4 waits for the new connections to prove stable
-                    UPGRADING  | wave 1/4   | 600 | stability: undisturbed for 2.0s, expected 20.0s  | wave 1 of 4 waits for the new connections to prove stable (undisturbed for 2.0s, expected 20.0s)
-                    FINAL_GATE | final gate | 10  | stability: undisturbed for 2.0s, expected 20.0s  | final gate waits for the new connections to prove stable
-                    UPGRADING  | wave 1/4   | 10  | next block: then free-0                          | wave 1 of 4 waits for the next block before it restarts free-0
-                    UPGRADING  | wave 1/4   | 10  | quorum: 3 of 4 masternodes live                  | wave 1 of 4: quorum: 3 of 4 masternodes live
+                    UPGRADING  | wave 1/4   | 10  | version   | version: free-0 does not answer                  | wave 1 of 4 waits for its masternodes to start (free-0 is restarting)
+                    UPGRADING  | wave 1/4   | 10  | stability | stability: undisturbed for 2.0s, expected 20.0s  | wave 1 of 4 waits for the new connections to prove stable
+                    UPGRADING  | wave 1/4   | 600 | stability | stability: undisturbed for 2.0s, expected 20.0s  | wave 1 of 4 waits for the new connections to prove stable (undisturbed for 2.0s, expected 20.0s)
+                    FINAL_GATE | final gate | 10  | stability | stability: undisturbed for 2.0s, expected 20.0s  | final gate waits for the new connections to prove stable
+                    UPGRADING  | wave 1/4   | 10  | nextBlock | next block: then free-0                          | wave 1 of 4 waits for the next block before it restarts free-0
+                    UPGRADING  | wave 1/4   | 10  |           | quorum: 3 of 4 masternodes live                  | wave 1 of 4: quorum: 3 of 4 masternodes live
                     """)
-    void aGateIsNamedByWhatItWaitsFor(RolloutStep step, String summary, int seconds, String waitingFor, String words) {
+    void aGateIsNamedByWhatItWaitsFor(RolloutStep step, String summary, int seconds, @Nullable String place, String waitingFor, String words) {
         RolloutStatus rollout =
                 RolloutStatus.builder("new", "time-node:2", step, Instant.EPOCH)
                         .strategy(RolloutStrategy.PARALLEL)
@@ -44,7 +45,7 @@ class GateWordsTest {
                         .summary(summary)
                         .upgrading(List.of("free-0"))
                         .gates(GATES)
-                        .waitingFor(waitingFor)
+                        .waitingFor(waitingFor).waitsAt(place).awaitedMasternodes(List.of("free-0"))
                         .build();
         ConditionResult inProgress =
                 ConditionResult.no(

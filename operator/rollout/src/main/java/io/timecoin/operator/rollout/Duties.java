@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.forecast.WaveList;
 import io.timecoin.operator.rollout.reconcile.MovedTags;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.reconcile.Action;
@@ -52,7 +53,7 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
                         .followedBy(
-                                PartialDecision.of(context, RolloutState::recordKnownRules).then(Timekeeping::record));
+                                PartialDecision.of(context, RolloutState::recordKnownRules).then(Timekeeping::record).then(WaveList::publish));
         return new Duties(scaling.status(), hibernated, step);
     }
 

@@ -105,6 +105,11 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
         return worst().map(GateReport::describe);
     }
 
+    /** Returns the gate that has the {@link #problem}. */
+    public Optional<GateName> problemGate() {
+        return worst().map(Map.Entry::getKey);
+    }
+
     /** Whether the reported problem is a container that does not appear to run a masternode. */
     public boolean isNotAMasternode() {
         return worst().map(Map.Entry::getValue).filter(GateReport::indicatesNoMasternode).isPresent();

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import java.util.Optional;
 import java.util.List;
 
 /**
@@ -7,10 +8,16 @@ import java.util.List;
  *
  * @param message the text for the status
  * @param masternodes the names of the own masternodes that cause it; empty if it is specific to none
+ * @param place the name of the gate that it is, or {@code nextBlock}, for clients that word it anew
  */
-public record Obstacle(String message, List<String> masternodes) {
+public record Obstacle(String message, List<String> masternodes, Optional<String> place) {
     public Obstacle {
         masternodes = List.copyOf(masternodes);
+    }
+
+    /** Creates an obstacle that clients only quote. */
+    public Obstacle(String message, List<String> masternodes) {
+        this(message, masternodes, Optional.empty());
     }
 
     /** Returns an obstacle that is specific to no masternode. */

@@ -22,10 +22,7 @@ public final class RolloutText {
         return rollout.changes().contains(IMAGE) ? rollout.image() + " with " + fields : fields;
     }
 
-    /** What a wave waits for while a block is due. */
-    public static String nextBlock(String masternode) {
-        return "next block: then " + masternode;
-    }
+    
 
     /** Names the change, and why it was given up. */
     public static String failure(RolloutStatus rollout) {

@@ -13,9 +13,7 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.forecast.WaveList;
 import io.timecoin.operator.rollout.forecast.WaveList.Entry;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
-import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
-import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The list that a client derives from the status and the events has the waves that the operator runs. */
+/** The list that a client reads from the status has the waves that the operator runs. */
 class WaveListTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
     private static final String NEW = "time-node:1.1.0";
@@ -36,7 +34,7 @@ class WaveListTest {
     /** Far more reconciles than any of these rollouts takes. */
     private static final int MAX_RECONCILES = 1_000;
 
-    private final List<RolloutEvent> events = new ArrayList<>();
+    
 
     @ParameterizedTest
     @ValueSource(ints = {4, 7, 22})
@@ -105,11 +103,12 @@ class WaveListTest {
     }
 
     @Test
-    void aWaveWithoutItsEventTakesNoNamesFromAnEarlierRollout() {
+    void aWaveThatPassedUnderAnEarlierOperatorHasNoNames() {
         Scenario scenario = upgrading(FOUR);
         runUntil(scenario, rollout -> rollout.wave() == 2);
 
-        events.add(new RolloutEvent(EventReason.ROLLOUT_STARTED, "a later one"));
+        scenario.operator.replaceRollout(scenario.rollout().toBuilder().waveList(List.of()).build());
+ scenario.reconcile();
 
         assertThat(list(scenario).waves()).startsWith(wave(1, PASSED), wave(2, CURRENT, "bronze-0"));
     }
@@ -139,7 +138,7 @@ class WaveListTest {
             assertThat(list.waves()).extracting(Entry::number).containsExactlyElementsOf(real.keySet());
             for (Entry wave : list.waves()) {
                 List<String> names = Objects.requireNonNull(real.get(wave.number()));
-                assertThat(wave.masternodes()).isNotEmpty().isEqualTo(names.subList(0, names.size() - wave.unnamed()));
+                assertThat(wave.masternodes()).isNotEmpty().isEqualTo(names);
             }
         }
         assertThat(list(scenario).waves()).isEmpty();
@@ -154,7 +153,7 @@ class WaveListTest {
 
     private void runUntil(Scenario scenario, Predicate<RolloutStatus> condition) {
         for (int i = 0; i < MAX_RECONCILES; i++) {
-            events.addAll(scenario.reconcile().events());
+            scenario.reconcile();
             if (condition.test(scenario.rollout())) {
                 return;
             }
@@ -166,7 +165,7 @@ class WaveListTest {
     private WaveList list(Scenario scenario) {
         TimeNetwork network = scenario.resource();
         network.setStatus(scenario.status());
-        return WaveList.of(network, events, scenario.network.now());
+        return WaveList.of(network);
     }
 
     private static Scenario upgrading(TimeNetworkSpec spec) {
@@ -174,6 +173,6 @@ class WaveListTest {
     }
 
     private static Entry wave(int number, WaveList.State state, String... masternodes) {
-        return new Entry(number, state, List.of(masternodes), 0);
+        return new Entry(number, state, List.of(masternodes));
     }
 }
