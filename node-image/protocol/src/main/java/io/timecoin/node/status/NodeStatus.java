@@ -395,14 +395,14 @@ public record NodeStatus(
     }
 
     /**
-     * What the node says about blocks that are decided before their slots.
+     * What a node of 1.7.0 says about blocks that are decided before their slots. Later ones report false, so that an operator of that release asks for none.
      *
      * @param supported whether its release is safe on a chain that is ahead of the clock, and opens a slot on request
      * @param backlogged whether its final payments do not fit into one block, so that the gap after an early block
      *     would hold up new ones
      */
     public record EarlyBlocks(boolean supported, boolean backlogged) {
-        /** The default for a release before 1.7.0. */
+        /** The report of every release but 1.7.0. */
         public static final EarlyBlocks UNTOLD = new EarlyBlocks(false, false);
     }
 

@@ -39,7 +39,7 @@ public final class MaintenanceWindow {
     public static Optional<String> opening(ReconcileContext context, String target) {
         return Optional.ofNullable(context.input().spec().rollout().window())
                 .filter(_ -> context.stable().isPresent() && !context.input().isHalted())
-                .filter(_ -> !context.isRollback() || context.isRestartOnStable())
+                .filter(_ -> context.keeps(Safeguard.WINDOW))
                 .filter(_ -> restartsLiveNode(context, target))
                 .flatMap(window -> new MaintenanceWindow(window).opening(context.now()))
                 .map(FORMAT::format);

@@ -28,19 +28,24 @@ public enum Policy {
         return isAtOnce ? UNPROTECTED : GATED;
     }
 
+    /** Whether masternodes return to what they ran before, and so get nothing that needs a check. */
+    public boolean isUndoing() {
+        return this == UNDOING || this == UNDOING_AT_ONCE;
+    }
+
     /** Whether this policy keeps a safeguard. */
     public boolean keeps(Safeguard safeguard) {
         return switch (this) {
             case GATED -> true;
             case UNPROTECTED ->
                     switch (safeguard) {
-                        case TRIALS, WAVE_LIMITS -> true;
+                        case TRIALS, WAVE_LIMITS, WINDOW -> true;
                         case WAVES, PROOF -> false;
                     };
             case UNDOING ->
                     switch (safeguard) {
                         case WAVES -> true;
-                        case TRIALS, PROOF, WAVE_LIMITS -> false;
+                        case TRIALS, PROOF, WAVE_LIMITS, WINDOW -> false;
                     };
             case UNDOING_AT_ONCE -> false;
         };

@@ -225,7 +225,7 @@ public final class ReconcileContext {
         return active().isPresent() && phase() instanceof RolloutPhase.RollingBack;
     }
 
-    /** Whether the rollback in progress has gone on to a requested restart, which takes the care of a rollout. */
+    /** Whether the rollback in progress has gone on to a requested restart, which is gated like a rollout. */
     public boolean isRestartOnStable() {
         return active().flatMap(RolloutPhase::restartPreflight).isPresent();
     }

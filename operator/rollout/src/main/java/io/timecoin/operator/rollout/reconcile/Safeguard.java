@@ -9,5 +9,8 @@ public enum Safeguard {
     /** No restart leaves the {@link ProvenVoters} short of a quorum. */
     PROOF,
     /** The spec's limits on a wave hold, and so does the owner's share of a shared chain's fault tolerance. */
-    WAVE_LIMITS
+    WAVE_LIMITS,
+
+    /** Waves that stop a live masternode begin only inside {@code rollout.window}. */
+    WINDOW
 }

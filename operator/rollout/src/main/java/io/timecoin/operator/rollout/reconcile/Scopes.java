@@ -42,7 +42,7 @@ public final class Scopes {
                     .filter(one -> stable.filter(one::hasTemplateOf).isPresent())
                     .forEach(one -> skipped.add(one.name()));
         }
-        if (context.isRollback() && (!context.isRestartOnStable() || context.hasNewRestartRequest())) {
+        if (context.policy().isUndoing() || (context.isRollback() && context.hasNewRestartRequest())) {
             // Their restart has had no preflight, or may be what has failed.
             context.network()
                     .masternodes(one -> one.restart() && one.hasTemplateOf(target))
@@ -84,8 +84,7 @@ public final class Scopes {
      * ConfigMap, and a restart would break each voter that still works.
      */
     private static boolean hasFailedOnStableToo(ReconcileContext context) {
-        return context.isRollback()
-                && !context.keeps(Safeguard.TRIALS)
+        return context.policy().isUndoing()
                 && context.network().has(one ->
                         context.network().isVoter(one)
                                 && one.runs(context.target().id())

@@ -36,7 +36,7 @@ final class Signatures {
     private final List<Masternode> signers;
 
     /** Those of them that this rollout has restarted, and that have passed the gates. */
-    private final List<Masternode> lenders;
+    private final List<Masternode> provenWithChange;
 
     /**
      * Judges the voters of a reconcile.
@@ -52,7 +52,7 @@ final class Signatures {
         signers =
                 network.masternodes(
                         one -> network.isVoter(one) && context.isTouched(one) && hasOwn(one) && works.test(one));
-        lenders = signers.stream().filter(one -> isRestarted(one) && !context.standing(one).isOnTrial()).toList();
+        provenWithChange = signers.stream().filter(one -> isRestarted(one) && !context.standing(one).isOnTrial()).toList();
     }
 
     /** Returns why a voter does not count as signing; empty if it does. */
@@ -104,12 +104,12 @@ final class Signatures {
 
     /** Whether proven voters have signed with all the changes of this masternode. */
     boolean canBorrow(Masternode masternode) {
-        return gate.when() == BlockGateTiming.FINAL || changes.cover(lenders, masternode);
+        return gate.when() == BlockGateTiming.FINAL || changes.cover(provenWithChange, masternode);
     }
 
     /** Whether any voter that this rollout has restarted is proven by its own signature. */
     boolean hasLender() {
-        return !lenders.isEmpty();
+        return !provenWithChange.isEmpty();
     }
 
     /** Whether a process has missed more blocks than late votes explain. */

@@ -159,7 +159,7 @@ public final class Scaling {
                         .filter(one -> JoinerRevisions.revisionFor(context, one).isPresent())
                         .filter(one -> !isRemovalUrgent || one.assigned().isEmpty() || mayRegister(context, one))
                         .toList();
-        // One that runs like a proven voter makes room for those that do not.
+        // One that runs like a proven voter registers first, which adds fault tolerance for those that do not.
         List<Masternode> seatable = startable.stream().filter(one -> mayRegister(context, one)).toList();
         if (!seatable.isEmpty()) {
             return seatable;
