@@ -1929,6 +1929,14 @@ spec:
                     maximum: 1000.0
                     minimum: 0.0
                     type: integer
+                  firstWaveSoak:
+                    description: 'How long the rollout holds after its first wave,
+                      or after its canaries. A longer soak wins. Rollbacks, returns
+                      to an earlier image and cures of a halt do not hold. Default:
+                      5m on a Mainnet with extra blocks, otherwise 0s.'
+                    maxLength: 20
+                    pattern: ^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$
+                    type: string
                   gates:
                     default:
                       handshakes:
@@ -1951,12 +1959,11 @@ spec:
                         description: The blocks gate.
                         properties:
                           early:
-                            description: 'Whether the voters decide a block before
-                              its slot if a rollout waits only for that block. The
-                              chain gets at most two slots ahead, so the following
-                              block can take three intervals. Never with other owners''
-                              voters, a block interval under a minute, or nodes before
-                              1.7.0. Default: true on a Testnet, false on a Mainnet.'
+                            description: 'Whether the operator requests an extra block
+                              whenever a rollout, a registration or a voter lacks
+                              only a block. False waits for scheduled blocks. Extra
+                              blocks need rule set 5 and a block interval above 10
+                              seconds. Default: true.'
                             type: boolean
                           minAdvance:
                             default: 2
@@ -1972,10 +1979,12 @@ spec:
                             type: boolean
                           when:
                             default: Auto
-                            description: 'When to require new blocks. Auto: after
-                              every wave if the block interval is at most one minute,
-                              otherwise until a voter with the change has signed a
-                              block, and after the last wave.'
+                            description: 'When to require new blocks. Auto: on a chain
+                              with extra blocks, each wave signs one, and minAdvance
+                              applies at the end. Otherwise after every wave if the
+                              block interval is at most one minute, or else until
+                              a voter with the change has signed a block, and after
+                              the last wave.'
                             enum:
                             - Auto
                             - EveryWave
@@ -2009,6 +2018,23 @@ spec:
                         maxLength: 20
                         pattern: ^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$
                         type: string
+                      job:
+                        description: 'Your own check: a Job that runs after the first
+                          wave and its soak, and at the end. Exit code 0 passes, 1
+                          fails the rollout, and anything else holds it. Rollbacks,
+                          returns to an earlier image, cures and local networks skip
+                          it.'
+                        properties:
+                          cronJob:
+                            description: CronJob in the namespace of the network,
+                              usually a suspended one, whose Job template is run.
+                              Its first container gets TIME_RPC_URL and TIME_RPC_TOKEN.
+                            maxLength: 52
+                            minLength: 1
+                            type: string
+                        required:
+                        - cronJob
+                        type: object
                       maxHeightLag:
                         default: 1
                         description: Number of blocks by which an upgraded masternode
@@ -2056,6 +2082,14 @@ spec:
                       are suspended, and the status shows the plan. To end the pause,
                       run timenet resume or set this to false.'
                     type: boolean
+                  probation:
+                    description: 'How long a completed change is watched, and at least
+                      until a block has come on schedule. A fault that begins in that
+                      time fails it, as onFailure says, and the upgrade is finalized
+                      only afterwards. 0s turns that off. Default: 10m.'
+                    maxLength: 20
+                    pattern: ^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$
+                    type: string
                   progressDeadline:
                     default: 10m
                     description: Time allowed for a wave to pass its gates.
@@ -2326,9 +2360,8 @@ spec:
                         type: string
                     type: object
                   earlyBlock:
-                    description: Present from a rollout's request for a block before
-                      its slot until a block has come on schedule. No upgrade is finalized
-                      meanwhile.
+                    description: No longer set. Operator 1.7.0 recorded its request
+                      for a block before its slot.
                     properties:
                       height:
                         description: Height of that block.
@@ -2339,8 +2372,8 @@ spec:
                         type: string
                     type: object
                   earlyBlocksSupported:
-                    description: Whether the releases of all nodes that answer support
-                      blocks before their slots.
+                    description: No longer set. Operator 1.7.0 recorded whether the
+                      nodes had early blocks.
                     type: boolean
                   headHash:
                     description: Hash of the newest block.
@@ -2352,7 +2385,8 @@ spec:
                     description: Join string of the chain.
                     type: string
                   lastBlockTime:
-                    description: Slot time of the newest block.
+                    description: Slot of the newest scheduled block. Extra blocks
+                      do not move it.
                     format: date-time
                     type: string
                   live:
@@ -2410,6 +2444,11 @@ spec:
                     type: integer
                   quorumLostSince:
                     description: When the quorum was lost.
+                    format: date-time
+                    type: string
+                  quorumRegainedAt:
+                    description: Internal; do not rely on it. When a lost quorum returned,
+                      until the next block.
                     format: date-time
                     type: string
                   registered:
@@ -2486,6 +2525,11 @@ spec:
                           type: object
                         type: array
                     type: object
+                  slotSeenAt:
+                    description: Internal; do not rely on it. When lastBlockTime was
+                      last seen to change.
+                    format: date-time
+                    type: string
                 type: object
               collateral:
                 description: Unspent collateral that a pool's collateralAddress owns,
@@ -2930,6 +2974,26 @@ spec:
                     items:
                       type: string
                     type: array
+                  clients:
+                    description: Internal; do not rely on it. What each pool has served
+                      to clients on the stable revision.
+                    items:
+                      properties:
+                        acceptsToken:
+                          description: Whether it has accepted a client token.
+                          type: boolean
+                        pool:
+                          description: Name of the pool.
+                          type: string
+                        unserved:
+                          description: The wallet's methods that it has not served.
+                          items:
+                            type: string
+                          type: array
+                      required:
+                      - pool
+                      type: object
+                    type: array
                   completedAt:
                     description: When the rollout ended.
                     format: date-time
@@ -3004,6 +3068,52 @@ spec:
                   image:
                     description: Image of the revision.
                     type: string
+                  job:
+                    description: The latest run of the check that rollout.gates.job
+                      names.
+                    properties:
+                      cronJob:
+                        description: CronJob whose template is run.
+                        type: string
+                      endedAt:
+                        description: When this run ended.
+                        format: date-time
+                        type: string
+                      masternode:
+                        description: Masternode whose URL the Job gets.
+                        type: string
+                      message:
+                        description: The Job's exit code and termination message,
+                          with tokens masked, or why it has none. During a repetition,
+                          why the last run gave no verdict.
+                        type: string
+                      since:
+                        description: When this run began.
+                        format: date-time
+                        type: string
+                      stage:
+                        description: Whether it checks the first wave or the whole
+                          network.
+                        enum:
+                        - Final
+                        - FirstWave
+                        type: string
+                      step:
+                        description: State of this run.
+                        enum:
+                        - Failed
+                        - Inconclusive
+                        - Passed
+                        - Running
+                        - Skipped
+                        type: string
+                    required:
+                    - cronJob
+                    - masternode
+                    - since
+                    - stage
+                    - step
+                    type: object
                   lostMasternodes:
                     description: Excused masternodes whose Pod or host is away. They
                       keep the stable revision until the last wave.
@@ -3217,9 +3327,31 @@ spec:
                   waitingFor:
                     description: What the rollout is waiting for.
                     type: string
+                  waitsAt:
+                    description: Name of the gate that waitingFor describes, or nextBlock
+                      while a restart waits for a block that is due. Absent in any
+                      other wait.
+                    type: string
                   wave:
                     description: Number of the wave, from 1.
                     type: integer
+                  waveList:
+                    description: 'The waves of the rollout or rollback in progress:
+                      those that have passed, the current one, and a forecast of the
+                      others.'
+                    items:
+                      properties:
+                        masternodes:
+                          description: Masternodes restarted in this wave.
+                          items:
+                            type: string
+                          type: array
+                        wave:
+                          description: Wave number, from 1.
+                          minimum: 1.0
+                          type: integer
+                      type: object
+                    type: array
                   waveStartedAt:
                     description: When the wave began.
                     format: date-time
@@ -3262,6 +3394,26 @@ spec:
               stable:
                 description: The revision that a rollback returns to.
                 properties:
+                  build:
+                    description: The build that ran; absent if the image has no registry
+                      digest.
+                    properties:
+                      commit:
+                        description: Commit that its nodes reported.
+                        type: string
+                      digest:
+                        description: Registry digest of the image.
+                        type: string
+                      pinned:
+                        description: Masternodes that returned with another build,
+                          and whose Pods now name this digest.
+                        items:
+                          type: string
+                        type: array
+                    required:
+                    - commit
+                    - digest
+                    type: object
                   fields:
                     additionalProperties:
                       type: string
@@ -3272,6 +3424,72 @@ spec:
                   image:
                     description: Image of the revision.
                     type: string
+                  probation:
+                    description: The probation of this revision; absent if it had
+                      none.
+                    properties:
+                      afterSlot:
+                        description: Internal; do not rely on it. A block on schedule
+                          has a slot after this time.
+                        format: date-time
+                        type: string
+                      fault:
+                        description: A fault that has begun, and that rolls the change
+                          back if it lasts.
+                        properties:
+                          message:
+                            description: What is wrong.
+                            type: string
+                          outageSince:
+                            description: Since when it has stopped blocks or payments.
+                            format: date-time
+                            type: string
+                          seenAt:
+                            description: Internal; do not rely on it. When it was
+                              last seen. After a long gap, it counts as new.
+                            format: date-time
+                            type: string
+                          since:
+                            description: When it began.
+                            format: date-time
+                            type: string
+                        required:
+                        - message
+                        - seenAt
+                        - since
+                        type: object
+                      passedAt:
+                        description: When the change passed its probation.
+                        format: date-time
+                        type: string
+                      paymentsWereStopped:
+                        description: Internal; do not rely on it. True if no voter
+                          approved payments before the change.
+                        type: boolean
+                      previousFields:
+                        additionalProperties:
+                          type: string
+                        description: Internal; do not rely on it. Hash of each field
+                          of that revision, by path.
+                        type: object
+                      previousImage:
+                        description: Image of that revision.
+                        type: string
+                      previousRevision:
+                        description: Hash of the revision that a fault rolls back
+                          to.
+                        type: string
+                      until:
+                        description: When the probation ends, if a block has come
+                          on schedule and no masternode shows a fault.
+                        format: date-time
+                        type: string
+                    required:
+                    - afterSlot
+                    - previousImage
+                    - previousRevision
+                    - until
+                    type: object
                   revision:
                     description: Hash of the revision.
                     type: string
