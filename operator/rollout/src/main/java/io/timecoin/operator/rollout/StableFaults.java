@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
@@ -49,7 +51,11 @@ final class StableFaults {
                         .filter(one -> hasFailed(context, one) && !context.standing(one).isInWave())
                         .map(Masternode::name)
                         .toList();
-        return PartialDecision.of(context, state -> state.cure(failed));
+        PartialDecision cured = PartialDecision.of(context, state -> state.cure(failed));
+        // The status must list them in the wave before they restart.
+        return cured.context().current().upgrading().equals(context.current().upgrading())
+                ? cured
+                : cured.waitFor(new Obstacle("restart of " + MessageText.abbreviate(failed), failed));
     }
 
     /** Whether the quorum may return with the voters that the change is about to cure. */
