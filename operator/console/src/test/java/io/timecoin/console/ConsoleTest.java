@@ -1,6 +1,5 @@
 package io.timecoin.console;
 
-import io.timecoin.crds.v1alpha1.status.PlannedWave;
 import static io.timecoin.console.RawHttp.LOCAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.PlannedWave;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -186,14 +186,21 @@ class ConsoleTest {
 
     @Test
     void aRunningRolloutListsItsWaves() throws IOException {
-        
+
         network.status =
                 TimeNetworkStatus.builder()
                         .rollout(
                                 RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
-                                        .wave(2).waves(3).upgrading(List.of("gold-01"))
- .waveList(List.of(new PlannedWave(1, List.of("gold-00")), new PlannedWave(2, List.of("gold-01")), new PlannedWave(3, List.of("gold-02")))).build())
- .members(List.of(member("gold-00", "new"), member("gold-01", "old"), member("gold-02", "old")))
+                                        .wave(2)
+                                        .waves(3)
+                                        .upgrading(List.of("gold-01"))
+                                        .waveList(
+                                                List.of(
+                                                        new PlannedWave(1, List.of("gold-00")),
+                                                        new PlannedWave(2, List.of("gold-01")),
+                                                        new PlannedWave(3, List.of("gold-02"))))
+                                        .build())
+                        .members(List.of(member("gold-00", "new"), member("gold-01", "old"), member("gold-02", "old")))
                         .build();
         restartConsole();
 
@@ -307,7 +314,8 @@ class ConsoleTest {
                         .rollout(
                                 RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
-                                        .waitingFor("version: gold-01" + silent).waitsAt("version")
+                                        .waitingFor("version: gold-01" + silent)
+                                        .waitsAt("version")
                                         .awaitedMasternodes(List.of("gold-01"))
                                         .gates(
                                                 List.of(
@@ -339,7 +347,8 @@ class ConsoleTest {
                                                         new GateStatus("version", true, null),
                                                         new GateStatus("ready", false, "gold-01 is not ready"),
                                                         new GateStatus("agreement", true, null)))
-                                        .waitingFor("ready: gold-01 is not ready").waitsAt("ready")
+                                        .waitingFor("ready: gold-01 is not ready")
+                                        .waitsAt("ready")
                                         .awaitedMasternodes(List.of("gold-01"))
                                         .failure("stability: gold-02: no pong from gold-00 yet")
                                         .failedMasternodes(List.of("gold-02"))

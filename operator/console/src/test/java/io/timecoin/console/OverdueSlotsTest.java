@@ -30,13 +30,10 @@ class OverdueSlotsTest {
         "False, QuorumLost,    12:40, 1",
         "False, BlocksStopped, 13:05, 3"
     })
-    void aChainThatIsAheadMissesNoSlot(String advancing, String reason, String now, long overdue)
-            throws IOException {
+    void aChainThatIsAheadMissesNoSlot(String advancing, String reason, String now, long overdue) throws IOException {
         network.status =
                 TimeNetworkStatus.builder()
-                        .chain(
-                                ChainStatus.ofHead(43, null, at("12:20"), at("12:02"), 4, 3, null, 0)
-                                        )
+                        .chain(ChainStatus.ofHead(43, null, at("12:20"), at("12:02"), 4, 3, null, 0))
                         .conditions(
                                 List.of(
                                         new ConditionBuilder()

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public record ChainStatus(
         @JsonPropertyDescription("Height of the newest block.") long height,
         @JsonPropertyDescription("Hash of the newest block.") @Nullable String headHash,
-        @JsonPropertyDescription("Slot of the newest scheduled block. Extra blocks do not move it.") @SchemaFrom(type = String.class)
+        @JsonPropertyDescription("Slot of the newest scheduled block. Extra blocks do not move it.")
+                @SchemaFrom(type = String.class)
                 @Nullable Instant lastBlockTime,
         @JsonPropertyDescription("When the height was last seen to increase.") @SchemaFrom(type = String.class)
                 @Nullable Instant advancedAt,
@@ -35,15 +36,16 @@ public record ChainStatus(
         @JsonPropertyDescription(
                         "Present while the chain decides overdue slots. BlocksAdvancing says how long that takes.")
                 @Nullable CatchUpStatus catchUp,
-        @JsonPropertyDescription(
-                        "No longer set. Operator 1.7.0 recorded its request for a block before its slot.")
+        @JsonPropertyDescription("No longer set. Operator 1.7.0 recorded its request for a block before its slot.")
                 @Nullable EarlyBlockStatus earlyBlock,
         @JsonPropertyDescription("No longer set. Operator 1.7.0 recorded whether the nodes had early blocks.")
                 boolean earlyBlocksSupported,
         @JsonPropertyDescription("Internal; do not rely on it. When lastBlockTime was last seen to change.")
-                @SchemaFrom(type = String.class) @Nullable Instant slotSeenAt,
+                @SchemaFrom(type = String.class)
+                @Nullable Instant slotSeenAt,
         @JsonPropertyDescription("Internal; do not rely on it. When a lost quorum returned, until the next block.")
-                @SchemaFrom(type = String.class) @Nullable Instant quorumRegainedAt) {
+                @SchemaFrom(type = String.class)
+                @Nullable Instant quorumRegainedAt) {
 
     public ChainStatus {
         masternodes = masternodes == null ? List.of() : List.copyOf(masternodes);
@@ -69,7 +71,10 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
+                earlyBlock,
+                earlyBlocksSupported,
+                slotSeenAt,
+                quorumRegainedAt);
     }
 
     /** Returns a copy with these seats and this number of the network's registered masternodes. */
@@ -91,7 +96,10 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
+                earlyBlock,
+                earlyBlocksSupported,
+                slotSeenAt,
+                quorumRegainedAt);
     }
 
     /** Returns a copy with this start of a catch-up, or none. */
@@ -113,12 +121,35 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
+                earlyBlock,
+                earlyBlocksSupported,
+                slotSeenAt,
+                quorumRegainedAt);
     }
 
     /** Returns a copy with these times of the last scheduled block and of the quorum's return. */
     public ChainStatus withTimes(@Nullable Instant slotSeenAt, @Nullable Instant quorumRegainedAt) {
-        return new ChainStatus(height, headHash, lastBlockTime, advancedAt, members, quorum, quorumLostSince, missedSlots, join, live, outdated, masternodes, rules, registered, seats, catchUp, earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
+        return new ChainStatus(
+                height,
+                headHash,
+                lastBlockTime,
+                advancedAt,
+                members,
+                quorum,
+                quorumLostSince,
+                missedSlots,
+                join,
+                live,
+                outdated,
+                masternodes,
+                rules,
+                registered,
+                seats,
+                catchUp,
+                earlyBlock,
+                earlyBlocksSupported,
+                slotSeenAt,
+                quorumRegainedAt);
     }
 
     /**
@@ -145,7 +176,10 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock, earlyBlocksSupported, slotSeenAt, quorumRegainedAt);
+                earlyBlock,
+                earlyBlocksSupported,
+                slotSeenAt,
+                quorumRegainedAt);
     }
 
     /**
@@ -185,7 +219,10 @@ public record ChainStatus(
                 0,
                 null,
                 null,
-                null, false, null, null);
+                null,
+                false,
+                null,
+                null);
     }
 
     /** Returns the number of voters that count: the live ones, without those that only sign blocks. */

@@ -1,30 +1,39 @@
 package io.timecoin.crds.v1alpha1.status;
 
-import io.timecoin.crds.v1alpha1.ApiBlock;
-import java.util.Collections;
-import java.time.Instant;
-import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.fabric8.generator.annotation.Required;
-import io.fabric8.crd.generator.annotation.SchemaFrom;
-import java.util.TreeMap;
 import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.fabric8.generator.annotation.Required;
+import io.timecoin.crds.v1alpha1.ApiBlock;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
 /** The time after a rollout in which a fault still rolls its change back. */
 @ApiBlock
 public record ProbationStatus(
-        @JsonPropertyDescription("When the probation ends, if a block has come on schedule and no masternode shows a fault.")
-                @SchemaFrom(type = String.class) @Required Instant until,
+        @JsonPropertyDescription(
+                        "When the probation ends, if a block has come on schedule and no masternode shows a fault.")
+                @SchemaFrom(type = String.class)
+                @Required
+                Instant until,
         @JsonPropertyDescription("Internal; do not rely on it. A block on schedule has a slot after this time.")
-                @SchemaFrom(type = String.class) @Required Instant afterSlot,
+                @SchemaFrom(type = String.class)
+                @Required
+                Instant afterSlot,
         @JsonPropertyDescription("Hash of the revision that a fault rolls back to.") @Required String previousRevision,
         @JsonPropertyDescription("Image of that revision.") @Required String previousImage,
         @JsonPropertyDescription("Internal; do not rely on it. Hash of each field of that revision, by path.")
                 Map<String, String> previousFields,
         @JsonPropertyDescription("Internal; do not rely on it. True if no voter approved payments before the change.")
                 boolean paymentsWereStopped,
-        @JsonPropertyDescription("A fault that has begun, and that rolls the change back if it lasts.") @Nullable SuspectedFault fault,
-        @JsonPropertyDescription("When the change passed its probation.") @SchemaFrom(type = String.class) @Nullable Instant passedAt) {
+        @JsonPropertyDescription("A fault that has begun, and that rolls the change back if it lasts.")
+                @Nullable SuspectedFault fault,
+        @JsonPropertyDescription("When the change passed its probation.") @SchemaFrom(type = String.class)
+                @Nullable Instant passedAt) {
 
     public ProbationStatus {
         requireNonNull(until, "status.stable.probation.until");
@@ -36,7 +45,15 @@ public record ProbationStatus(
 
     /** Returns a copy with this end and this fault, or none. */
     public ProbationStatus with(Instant end, @Nullable SuspectedFault suspected) {
-        return new ProbationStatus(end, afterSlot, previousRevision, previousImage, previousFields, paymentsWereStopped, suspected, passedAt);
+        return new ProbationStatus(
+                end,
+                afterSlot,
+                previousRevision,
+                previousImage,
+                previousFields,
+                paymentsWereStopped,
+                suspected,
+                passedAt);
     }
 
     /** Returns a copy that has passed. */

@@ -98,9 +98,11 @@ public record RolloutStatus(
         @JsonPropertyDescription(
                         "Internal; do not rely on it. What each pool has served to clients on the stable revision.")
                 List<ServedClients> clients,
-        @JsonPropertyDescription("The waves of the rollout or rollback in progress: those that have passed, the current one, and a forecast of the others.")
+        @JsonPropertyDescription(
+                        "The waves of the rollout or rollback in progress: those that have passed, the current one, and a forecast of the others.")
                 List<PlannedWave> waveList,
-        @JsonPropertyDescription("Name of the gate that waitingFor describes, or nextBlock while a restart waits for a block that is due. Absent in any other wait.")
+        @JsonPropertyDescription(
+                        "Name of the gate that waitingFor describes, or nextBlock while a restart waits for a block that is due. Absent in any other wait.")
                 @Nullable String waitsAt) {
     /** The value of {@link #waitsAt} while the first of the awaited masternodes restarts only after the next block. */
     public static final String NEXT_BLOCK = "nextBlock";
@@ -166,7 +168,9 @@ public record RolloutStatus(
                 .rebuilds(rebuilds)
                 .stableHadFailed(stableHadFailed)
                 .job(job)
-                .clients(clients).waveList(waveList).waitsAt(waitsAt);
+                .clients(clients)
+                .waveList(waveList)
+                .waitsAt(waitsAt);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -212,8 +216,8 @@ public record RolloutStatus(
         private @Nullable Boolean stableHadFailed;
         private @Nullable CheckJobStatus job;
         private List<ServedClients> clients = List.of();
- private List<PlannedWave> waveList = List.of();
- private @Nullable String waitsAt;
+        private List<PlannedWave> waveList = List.of();
+        private @Nullable String waitsAt;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -463,7 +467,10 @@ public record RolloutStatus(
                     timers,
                     rebuilds,
                     stableHadFailed,
-                    job, clients, waveList, waitsAt);
+                    job,
+                    clients,
+                    waveList,
+                    waitsAt);
         }
     }
 }

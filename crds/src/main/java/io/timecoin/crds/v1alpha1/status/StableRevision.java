@@ -1,7 +1,5 @@
 package io.timecoin.crds.v1alpha1.status;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -9,7 +7,9 @@ import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The revision that a rollback returns to: the last whose rollout completed. */
 @ApiBlock
@@ -19,8 +19,10 @@ public record StableRevision(
         @JsonPropertyDescription(
                         "Internal; do not rely on it. Hash of each field of the revision, by path. A rollout compares the spec with these to name what changed.")
                 Map<String, String> fields,
-        @JsonPropertyDescription("The probation of this revision; absent if it had none.") @Nullable ProbationStatus probation,
-        @JsonPropertyDescription("The build that ran; absent if the image has no registry digest.") @Nullable BuildStatus build) {
+        @JsonPropertyDescription("The probation of this revision; absent if it had none.")
+                @Nullable ProbationStatus probation,
+        @JsonPropertyDescription("The build that ran; absent if the image has no registry digest.")
+                @Nullable BuildStatus build) {
 
     public StableRevision {
         requireNonNull(revision, "status.stable.revision");
@@ -35,6 +37,8 @@ public record StableRevision(
 
     /** Returns the ID of the revision that a fault would still roll back to, whose templates must be kept. */
     public Optional<String> fallback() {
-        return Optional.ofNullable(probation).filter(known -> known.passedAt() == null).map(ProbationStatus::previousRevision);
+        return Optional.ofNullable(probation)
+                .filter(known -> known.passedAt() == null)
+                .map(ProbationStatus::previousRevision);
     }
 }

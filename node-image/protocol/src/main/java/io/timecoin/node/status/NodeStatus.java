@@ -395,7 +395,8 @@ public record NodeStatus(
     }
 
     /**
-     * What a node of 1.7.0 says about blocks that are decided before their slots. Later ones report false, so that an operator of that release asks for none.
+     * What a node of 1.7.0 says about blocks that are decided before their slots. Later ones report false, so that an
+     * operator of that release asks for none.
      *
      * @param supported whether its release is safe on a chain that is ahead of the clock, and opens a slot on request
      * @param backlogged whether its final payments do not fit into one block, so that the gap after an early block

@@ -38,9 +38,7 @@ final class GateWords {
 
     /** Returns the gate whose result the rollout waits for. The results stay in the status during any other wait. */
     static Optional<GateStatus> awaitedGate(RolloutStatus rollout) {
-        return rollout.gates().stream()
-                .filter(gate -> gate.name().equals(rollout.waitsAt()))
-                .findFirst();
+        return rollout.gates().stream().filter(gate -> gate.name().equals(rollout.waitsAt())).findFirst();
     }
 
     /** Returns a gate's message, or calls a masternode restarting if it is only silent and its wave restarts it. */
@@ -68,7 +66,8 @@ final class GateWords {
     }
 
     private static Optional<String> atBlock(RolloutStatus rollout) {
-        return rollout.awaitedMasternodes().stream().filter(_ -> RolloutStatus.NEXT_BLOCK.equals(rollout.waitsAt()))
+        return rollout.awaitedMasternodes().stream()
+                .filter(_ -> RolloutStatus.NEXT_BLOCK.equals(rollout.waitsAt()))
                 .findFirst()
                 .map(name -> "%s waits for the next block before it restarts %s".formatted(step(rollout), name));
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 record RolloutOutlook(
         HealthSummary health, WaveList waves, Optional<PendingRollout> pending, Optional<Blockage> blockage) {
     static RolloutOutlook of(NetworkSnapshot snapshot) {
-        
+
         WaveList waves = WaveList.of(snapshot.network());
         HealthSummary health = withTotal(snapshot.health(), waves);
         return new RolloutOutlook(health, waves, PendingRollout.of(snapshot), Blockage.of(health, snapshot.stopped()));

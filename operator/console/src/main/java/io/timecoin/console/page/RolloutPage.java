@@ -65,11 +65,7 @@ final class RolloutPage {
         json.put("wavesArePending", list.isPending());
         ArrayNode waves = json.putArray("waves");
         for (WaveList.Entry wave : list.waves()) {
-            ObjectNode entry =
-                    waves.addObject()
-                            .put("wave", wave.number())
-                            .put("state", state(wave))
-                            ;
+            ObjectNode entry = waves.addObject().put("wave", wave.number()).put("state", state(wave));
             wave.masternodes().forEach(entry.putArray("masternodes")::add);
         }
     }

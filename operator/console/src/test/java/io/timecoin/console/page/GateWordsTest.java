@@ -1,6 +1,5 @@
 package io.timecoin.console.page;
 
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
@@ -15,6 +14,7 @@ import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,7 +36,8 @@ class GateWordsTest {
                     UPGRADING  | wave 1/4   | 10  | nextBlock | next block: then free-0                          | wave 1 of 4 waits for the next block before it restarts free-0
                     UPGRADING  | wave 1/4   | 10  |           | quorum: 3 of 4 masternodes live                  | wave 1 of 4: quorum: 3 of 4 masternodes live
                     """)
-    void aGateIsNamedByWhatItWaitsFor(RolloutStep step, String summary, int seconds, @Nullable String place, String waitingFor, String words) {
+    void aGateIsNamedByWhatItWaitsFor(
+            RolloutStep step, String summary, int seconds, @Nullable String place, String waitingFor, String words) {
         RolloutStatus rollout =
                 RolloutStatus.builder("new", "time-node:2", step, Instant.EPOCH)
                         .strategy(RolloutStrategy.PARALLEL)
@@ -45,7 +46,9 @@ class GateWordsTest {
                         .summary(summary)
                         .upgrading(List.of("free-0"))
                         .gates(GATES)
-                        .waitingFor(waitingFor).waitsAt(place).awaitedMasternodes(List.of("free-0"))
+                        .waitingFor(waitingFor)
+                        .waitsAt(place)
+                        .awaitedMasternodes(List.of("free-0"))
                         .build();
         ConditionResult inProgress =
                 ConditionResult.no(

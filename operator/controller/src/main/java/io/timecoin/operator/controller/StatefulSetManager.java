@@ -1,11 +1,11 @@
 package io.timecoin.operator.controller;
 
-import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
@@ -277,7 +277,9 @@ record StatefulSetManager(
             throws IncidentException {
         return new Inputs(
                 network.getMetadata().getUid(),
-                masternode, pinned(masternode, revision), claims.of(masternode, live),
+                masternode,
+                pinned(masternode, revision),
+                claims.of(masternode, live),
                 members.chain(),
                 isHibernated,
                 // An apply without it would remove the mark that the set was created with.
@@ -285,7 +287,8 @@ record StatefulSetManager(
     }
 
     private RevisionContent pinned(MasternodeIdentity masternode, RevisionContent revision) {
-        return Optional.ofNullable(network.getStatus()).map(TimeNetworkStatus::stable)
+        return Optional.ofNullable(network.getStatus())
+                .map(TimeNetworkStatus::stable)
                 .filter(stable -> stable.build() != null && stable.build().pinned().contains(masternode.name()))
                 .filter(stable -> revisions.equivalentTo(revision.id(), masternode.pool()).contains(stable.revision()))
                 .map(StableRevision::build)

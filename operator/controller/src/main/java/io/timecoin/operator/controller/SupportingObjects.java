@@ -1,6 +1,5 @@
 package io.timecoin.operator.controller;
 
-import io.timecoin.operator.rollout.network.LostVoter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,6 +28,7 @@ import io.timecoin.operator.platform.LogLevelOverride;
 import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -51,7 +51,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<String> endorsed,
             List<String> recoveries,
             List<String> lost,
-String forgotten,
+            String forgotten,
             String logLevel,
             boolean hasHistory,
             List<MasternodeIdentity> masternodes,
@@ -91,7 +91,7 @@ String forgotten,
                                 network.getSpec().endorse(),
                                 network.getSpec().acceptedRecoveries(),
                                 LostVoter.ids(network.getSpec(), network.getStatus()),
-PaymentsToForget.render(network.getSpec()),
+                                PaymentsToForget.render(network.getSpec()),
                                 LogLevelOverride.render(network.getSpec()),
                                 hasHistory,
                                 masternodes,

@@ -1,15 +1,15 @@
 package io.timecoin.operator.platform;
 
-import org.jspecify.annotations.Nullable;
-import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.node.chain.RuleSet;
-import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-import java.util.regex.Pattern;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Decides under which rule set a chain begins, and what {@code spec.chain.firstRuleSet} means once it has begun. */
 public final class FirstRuleSet {
@@ -25,8 +25,12 @@ public final class FirstRuleSet {
      * tag names no release shows its age by refusing the newest.
      */
     public static RuleSet of(TimeNetworkSpec spec, @Nullable TimeNetworkStatus status) {
-        boolean isPrevious = PREVIOUS_RELEASE.matcher(Revision.of(spec).version()).matches() || (status != null && isRefused(status));
-        return spec.chain().firstRuleSet() == null && isPrevious ? OF_PREVIOUS_RELEASE : RuleSet.of(spec.chain().firstRuleSetOrDefault()).orElseThrow();
+        boolean isPrevious =
+                PREVIOUS_RELEASE.matcher(Revision.of(spec).version()).matches()
+                        || (status != null && isRefused(status));
+        return spec.chain().firstRuleSet() == null && isPrevious
+                ? OF_PREVIOUS_RELEASE
+                : RuleSet.of(spec.chain().firstRuleSetOrDefault()).orElseThrow();
     }
 
     /** Whether the image refuses this genesis, and a new one would have another rule set. */

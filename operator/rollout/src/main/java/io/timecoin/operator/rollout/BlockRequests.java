@@ -1,23 +1,24 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.node.status.VoterAbstention;
+import io.timecoin.operator.rollout.gates.GateReport;
+import io.timecoin.operator.rollout.network.ExtraBlocks;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.Abstentions;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
-import java.time.Duration;
-import io.timecoin.operator.rollout.network.ExtraBlocks;
-import io.timecoin.operator.rollout.gates.GateReport;
-import java.time.Instant;
-import java.util.List;
-import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.Move;
-import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
-import io.timecoin.operator.rollout.scaling.Scaling;
-import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.scaling.Scaling;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
 /**
  * Requests an extra block whenever a rollout, a registration, a seat or a voter lacks one (rollout-reference.md, Extra
  * blocks). Each cause ends after a number of blocks, with a deadline, or when it is met, so an idle chain stays idle.
@@ -41,14 +42,16 @@ final class BlockRequests {
     static List<Action.RequestBlock> after(PartialDecision rollout, Scaling.Progress scaling) {
         ReconcileContext context = rollout.context();
         Network network = context.network();
-        if (!canCome(context) || !(isAwaited(rollout) || isAwaited(context, scaling) || isAwaitedByMasternode(context))) {
+        if (!canCome(context)
+                || !(isAwaited(rollout) || isAwaited(context, scaling) || isAwaitedByMasternode(context))) {
             return List.of();
         }
         List<String> voters = network.names(one -> network.isVoter(one) && network.isLive(one));
         if (voters.isEmpty()) {
             return List.of();
         }
-        int chosen = (int) (((context.now().toEpochMilli() * SPREAD) >>> Integer.SIZE) * voters.size() >>> Integer.SIZE);
+        int chosen =
+                (int) (((context.now().toEpochMilli() * SPREAD) >>> Integer.SIZE) * voters.size() >>> Integer.SIZE);
         return List.of(new Action.RequestBlock(voters.get(chosen), network.height() + 1));
     }
 
@@ -68,7 +71,8 @@ final class BlockRequests {
         return context.active().isPresent()
                 && ((rollout.move() instanceof Move.Wait wait && wait.reason() == WaitReason.AWAITING_BLOCK)
                         || rollout.gates().filter(GateReport::wantsBlock).isPresent()
-                        || (rollout.gates().filter(GateReport::isGoodSample).isPresent() && hasUnsignedReturn(context)));
+                        || (rollout.gates().filter(GateReport::isGoodSample).isPresent()
+                                && hasUnsignedReturn(context)));
     }
 
     /** A rollback does not wait for this block, which shows in time whether the stable revision still signs. */
@@ -79,16 +83,23 @@ final class BlockRequests {
     private static boolean isAwaited(ReconcileContext context, Scaling.Progress scaling) {
         return scaling.status()
                 .filter(_ -> !context.isPaused())
-                .filter(status -> switch (status.step()) {
-                    case JOINING, LEAVING -> context.proven().awaitsBlock() || isInFlight(context, status, scaling.step().actions());
-                    case SYNCING, REMOVING -> false;
-                })
+                .filter(status ->
+                        switch (status.step()) {
+                            case JOINING, LEAVING ->
+                                    context.proven().awaitsBlock()
+                                            || isInFlight(context, status, scaling.step().actions());
+                            case SYNCING, REMOVING -> false;
+                        })
                 .isPresent();
     }
 
     private static boolean isInFlight(ReconcileContext context, ScalingStatus status, List<Action> actions) {
         ReconcileInput input = context.input();
-        boolean awaitsMotion = context.network().find(status.masternode()).filter(one -> DeregistrationChecks.awaitsMotion(input, one)).isPresent();
+        boolean awaitsMotion =
+                context.network()
+                        .find(status.masternode())
+                        .filter(one -> DeregistrationChecks.awaitsMotion(input, one))
+                        .isPresent();
         return (awaitsMotion || !actions.isEmpty())
                 && input.registrations().blocker(status.masternode()).isEmpty()
                 && context.now().isBefore(status.since().plus(REGISTRATION_TIME));
@@ -101,7 +112,11 @@ final class BlockRequests {
     /** One that waits for a slot gains nothing from an extra block. */
     private static boolean isMuteInWait(ReconcileContext context, Masternode one) {
         return Abstentions.isHealing(context, one)
-                && context.network().statusOf(one).flatMap(status -> status.readiness().abstention()).flatMap(VoterAbstention::awaitedSlot).isEmpty();
+                && context.network()
+                        .statusOf(one)
+                        .flatMap(status -> status.readiness().abstention())
+                        .flatMap(VoterAbstention::awaitedSlot)
+                        .isEmpty();
     }
 
     /** A standby cannot request blocks. It sends heartbeats only after one that has come since it caught up. */
@@ -110,6 +125,7 @@ final class BlockRequests {
         return network.isStandby(one)
                 && network.isLive(one)
                 && context.input().processes().blocksWhileLive(one.name()) < ExtraBlocks.CHANCES
-                && (network.nodeId(one).filter(network.seats()::isSeenAtHead).isEmpty() || network.awaitedSeats().contains(one));
+                && (network.nodeId(one).filter(network.seats()::isSeenAtHead).isEmpty()
+                        || network.awaitedSeats().contains(one));
     }
 }

@@ -1,11 +1,11 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.forecast.WaveList;
-import io.timecoin.operator.rollout.reconcile.MovedTags;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
+import io.timecoin.operator.rollout.forecast.WaveList;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EarlierOperators;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.MovedTags;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
@@ -49,15 +49,15 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
         PartialDecision step =
                 rollout.act(recreations(rollout))
                         .act(BlockRequests.after(rollout, scaling))
-.act(MovedTags.replacements(context))
+                        .act(MovedTags.replacements(context))
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
                         .followedBy(
-                                PartialDecision.of(context, RolloutState::recordKnownRules).then(Timekeeping::record).then(WaveList::publish));
+                                PartialDecision.of(context, RolloutState::recordKnownRules)
+                                        .then(Timekeeping::record)
+                                        .then(WaveList::publish));
         return new Duties(scaling.status(), hibernated, step);
     }
-
-    
 
     /** A wave that assigns a deleted masternode a revision creates it anyway. */
     private static List<Action.Recreate> recreations(PartialDecision rollout) {

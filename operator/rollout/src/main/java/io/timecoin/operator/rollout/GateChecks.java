@@ -1,8 +1,8 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.gates.ClientDemands;
 import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.gates.ClientDemands;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.GateDemands;
 import io.timecoin.operator.rollout.gates.Sampling;
@@ -77,7 +77,10 @@ final class GateChecks {
             return new GateDemands(signers, Set.of(), seenAt, Optional.empty(), false, false, ClientDemands.NONE);
         }
         ProofStatus proof = context.proof();
-        return new GateDemands(signers, Leading.awaited(context), seenAt,
+        return new GateDemands(
+                signers,
+                Leading.awaited(context),
+                seenAt,
                 Optional.ofNullable(proof.firstBlock()).filter(_ -> context.current().missedSlots() == 0),
                 context.stable().isPresent() && !proof.paymentsWereStopped(),
                 context.stable().filter(stable -> stable.image().equals(context.target().image())).isEmpty(),

@@ -1,17 +1,18 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
-import java.util.stream.Collectors;
-import java.util.List;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.plan.Planner;
+import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
-import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * Has an upgraded voter lead a block before the last wave (rollout-reference.md, Extra blocks). A release that signs
  * and cannot propose passes every other gate, and halts the chain once it has reached the last voter.
@@ -32,13 +33,26 @@ final class Leading {
         }
         Network network = context.network();
         RolloutScope scope = Scopes.current(context);
-        List<Masternode> upgraded = network.masternodes(one -> network.isVoter(one) && network.isLive(one) && context.isTouched(one) && one.isAssigned(scope.target()));
-        Set<String> left = scope.outdated(network).stream().filter(network::isVoter).map(Masternode::name).collect(Collectors.toSet());
+        List<Masternode> upgraded =
+                network.masternodes(one ->
+                        network.isVoter(one)
+                                && network.isLive(one)
+                                && context.isTouched(one)
+                                && one.isAssigned(scope.target()));
+        Set<String> left =
+                scope.outdated(network).stream()
+                        .filter(network::isVoter)
+                        .map(Masternode::name)
+                        .collect(Collectors.toSet());
         // A few voters of many have their turns rarely, and the chain does not depend on them.
-        if (upgraded.size() + left.size() <= network.quorum().faultTolerance() || upgraded.stream().anyMatch(one -> hasLed(context, one))) {
+        if (upgraded.size() + left.size() <= network.quorum().faultTolerance()
+                || upgraded.stream().anyMatch(one -> hasLed(context, one))) {
             return Set.of();
         }
-        long waves = Planner.plan(network, scope, context.limits()).stream().filter(wave -> wave.stream().anyMatch(left::contains)).count();
+        long waves =
+                Planner.plan(network, scope, context.limits()).stream()
+                        .filter(wave -> wave.stream().anyMatch(left::contains))
+                        .count();
         return waves == 1 ? upgraded.stream().map(Masternode::name).collect(Collectors.toSet()) : Set.of();
     }
 

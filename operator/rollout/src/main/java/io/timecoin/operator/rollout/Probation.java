@@ -1,29 +1,30 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.network.ContainerState;
-import java.time.Duration;
-import java.time.Instant;
-import io.timecoin.operator.rollout.reconcile.KnownRules;
-import java.util.List;
-import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.reconcile.Move;
-import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.node.status.NodeStatus;
-import org.jspecify.annotations.Nullable;
-import io.timecoin.operator.rollout.reconcile.Obstacle;
-import java.util.Optional;
-import io.timecoin.operator.rollout.reconcile.Outages;
-import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.crds.v1alpha1.status.ProbationStatus;
-import io.timecoin.operator.rollout.reconcile.ProvenVoters;
-import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.SuspectedFault;
-import io.timecoin.crds.v1alpha1.TimeSpan;
-import java.util.TreeMap;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.RevisionFields;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
+import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.Outages;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.operator.rollout.reconcile.ProvenVoters;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Watches a change after its rollout has completed (rollout-reference.md, Probation). The gates see a masternode for
  * seconds, so a fault that begins later still fails the change, by the limits of a rollout.
@@ -50,8 +51,11 @@ final class Probation {
         this.stored = stored;
         network = context.network();
         RevisionFields previous = new RevisionFields(new TreeMap<>(stored.previousFields()));
-        changed = network.masternodes(one -> !one.hibernated() && !one.hasTemplateOf(stored.previousRevision())
-                && (!previous.isKnown() || previous.hasPool(one.pool())));
+        changed =
+                network.masternodes(one ->
+                        !one.hibernated()
+                                && !one.hasTemplateOf(stored.previousRevision())
+                                && (!previous.isKnown() || previous.hasPool(one.pool())));
     }
 
     /** Returns the probation of the rollout that is completing. A plain restart leaves that of its revision running. */
@@ -63,20 +67,28 @@ final class Probation {
         Instant now = context.now();
         return context.stable()
                 .filter(_ -> length(context).isPositive() && !context.isRevert() && !rollout.onHaltedChain())
-                .map(previous -> new ProbationStatus(
-                        now.plus(length(context)).truncatedTo(ChronoUnit.SECONDS),
-                        context.network().headSlot().filter(now::isBefore).orElse(now),
-                        previous.id(), previous.image(), context.history().stableFields().hashes(),
-                        context.proof().paymentsWereStopped(), null, null));
+                .map(previous ->
+                        new ProbationStatus(
+                                now.plus(length(context)).truncatedTo(ChronoUnit.SECONDS),
+                                context.network().headSlot().filter(now::isBefore).orElse(now),
+                                previous.id(),
+                                previous.image(),
+                                context.history().stableFields().hashes(),
+                                context.proof().paymentsWereStopped(),
+                                null,
+                                null));
     }
 
     private static Duration length(ReconcileContext context) {
-        return Optional.ofNullable(context.input().spec().rollout().probation()).map(TimeSpan::duration).orElse(DEFAULT_LENGTH);
+        return Optional.ofNullable(context.input().spec().rollout().probation())
+                .map(TimeSpan::duration)
+                .orElse(DEFAULT_LENGTH);
     }
 
     /** Runs between rollouts. It fails the change, or leaves the next move open. */
     static PartialDecision evaluate(ReconcileContext context) {
-        return context.history().runningProbation()
+        return context.history()
+                .runningProbation()
                 .filter(_ -> context.active().isEmpty())
                 .map(running -> new Probation(context, running).evaluate())
                 .orElse(PartialDecision.of(context));
@@ -96,14 +108,16 @@ final class Probation {
         List<Obstacle> faults = changed.stream().flatMap(one -> faultOf(one).stream()).toList();
         List<String> faulty = faults.stream().flatMap(fault -> fault.masternodes().stream()).toList();
         Optional<Obstacle> noBlock = noBlock();
-        Optional<Obstacle> first = faults.stream().findFirst().map(fault -> new Obstacle(fault.message(), faulty)).or(() -> noBlock);
+        Optional<Obstacle> first =
+                faults.stream().findFirst().map(fault -> new Obstacle(fault.message(), faulty)).or(() -> noBlock);
         if (first.isEmpty()) {
             return goOn();
         }
         int voters = network.count(one -> network.isVoter(one) && faulty.contains(one.name()));
         SuspectedFault fault = follow(first.get(), noBlock.isPresent() || voters > network.quorum().faultTolerance());
-        boolean hasLasted = isOlder(fault.since(), context.input().spec().rollout().progressDeadline().duration())
-                || isOlder(fault.outageSince(), Outages.NO_BLOCK_LIMIT);
+        boolean hasLasted =
+                isOlder(fault.since(), context.input().spec().rollout().progressDeadline().duration())
+                        || isOlder(fault.outageSince(), Outages.NO_BLOCK_LIMIT);
         return hasLasted ? fail(first.get()) : record(stored.with(stored.until(), fault));
     }
 
@@ -115,35 +129,58 @@ final class Probation {
 
     /** A process that has ended by itself may end again, so its successor is watched for the whole time too. */
     private PartialDecision goOn() {
-        Instant until = changed.stream()
-                .flatMap(one -> one.instance().stream())
-                .filter(running -> running.restarts() > 0 && canFail())
-                .map(running -> running.startedAt().plus(length(context)).truncatedTo(ChronoUnit.SECONDS))
-                .reduce(stored.until(), BinaryOperator.maxBy(Instant::compareTo));
-        boolean hasPassed = !context.now().isBefore(until) && network.headSlot().filter(stored.afterSlot()::isBefore).isPresent();
+        Instant until =
+                changed.stream()
+                        .flatMap(one -> one.instance().stream())
+                        .filter(running -> running.restarts() > 0 && canFail())
+                        .map(running -> running.startedAt().plus(length(context)).truncatedTo(ChronoUnit.SECONDS))
+                        .reduce(stored.until(), BinaryOperator.maxBy(Instant::compareTo));
+        boolean hasPassed =
+                !context.now().isBefore(until) && network.headSlot().filter(stored.afterSlot()::isBefore).isPresent();
         return record(hasPassed ? stored.passed(context.now()) : stored.with(until, null));
     }
 
     /** A process that lasts for minutes is seldom seen between two starts. */
- private Optional<Obstacle> crashLoop() {
-        return changed.stream().filter(Masternode::hasCrashedOften).findFirst().map(one -> Obstacle.of(
-                "version: %s is in a crash loop%s".formatted(one.name(), one.container() instanceof ContainerState.Waiting waiting ? waiting.detail() : ""), one.name()));
+    private Optional<Obstacle> crashLoop() {
+        return changed.stream()
+                .filter(Masternode::hasCrashedOften)
+                .findFirst()
+                .map(one ->
+                        Obstacle.of(
+                                "version: %s is in a crash loop%s"
+                                        .formatted(
+                                                one.name(),
+                                                one.container() instanceof ContainerState.Waiting waiting
+                                                        ? waiting.detail()
+                                                        : ""),
+                                one.name()));
     }
 
     private Optional<Obstacle> faultOf(Masternode one) {
         Optional<NodeStatus> status = network.statusOf(one);
-        return status.flatMap(NodeStatus::halted).map(why -> "ready: %s has halted: %s".formatted(one.name(), why))
-                .or(() -> Optional.of("version: %s has crashed".formatted(one.name()))
-                        .filter(_ -> one.container() instanceof ContainerState.Waiting waiting && waiting.hasCrashed()))
-                .or(() -> Optional.of("ready: %s runs, and is down".formatted(one.name())).filter(_ -> isDownByItself(one)))
-                .or(() -> Optional.of("blocks: %s signs no blocks".formatted(one.name())).filter(_ -> context.proven().isSilent(one)))
-                .or(() -> Optional.of("payments: %s approves no payments".formatted(one.name())).filter(_ -> refusesPayments(one)))
+        return status.flatMap(NodeStatus::halted)
+                .map(why -> "ready: %s has halted: %s".formatted(one.name(), why))
+                .or(() ->
+                        Optional.of("version: %s has crashed".formatted(one.name()))
+                                .filter(_ ->
+                                        one.container() instanceof ContainerState.Waiting waiting
+                                                && waiting.hasCrashed()))
+                .or(() ->
+                        Optional.of("ready: %s runs, and is down".formatted(one.name()))
+                                .filter(_ -> isDownByItself(one)))
+                .or(() ->
+                        Optional.of("blocks: %s signs no blocks".formatted(one.name()))
+                                .filter(_ -> context.proven().isSilent(one)))
+                .or(() ->
+                        Optional.of("payments: %s approves no payments".formatted(one.name()))
+                                .filter(_ -> refusesPayments(one)))
                 .map(message -> Obstacle.of(message, one.name()));
     }
 
     /**
-     * A node that is cut off, rebuilds its data, or syncs to a new volume still answers, and a dead host leaves its Pods
-     * ready for a while. That leaves the node that hangs, and the one that has peers and does not keep up with them.
+     * A node that is cut off, rebuilds its data, or syncs to a new volume still answers, and a dead host leaves its
+     * Pods ready for a while. That leaves the node that hangs, and the one that has peers and does not keep up with
+     * them.
      */
     private boolean isDownByItself(Masternode one) {
         if (!(one.container() instanceof ContainerState.Running)) {
@@ -151,7 +188,12 @@ final class Probation {
         }
         boolean hasSynced = context.input().processes().hasSigned(one.name());
         return Outages.isSilent(network, one)
-                || (hasSynced && network.isDown(one) && !network.lacksQuorum() && one.status().isPresent() && network.connections().isSeen(one.name()) && !one.ready());
+                || (hasSynced
+                        && network.isDown(one)
+                        && !network.lacksQuorum()
+                        && one.status().isPresent()
+                        && network.connections().isSeen(one.name())
+                        && !one.ready());
     }
 
     /** A lost store or a full mempool says nothing about the change. */
@@ -171,14 +213,17 @@ final class Probation {
         return network.headSlot()
                 .filter(slot -> isOlder(slot, wait) && isOlder(seenAt, wait))
                 .filter(_ -> network.hasOwnQuorum() && changed.stream().anyMatch(network::isVoter))
-                .map(slot -> Obstacle.of("blocks: block %d was due at %s, and a live quorum has not decided it"
-                        .formatted(network.height() + 1, slot.plus(context.input().blockInterval()))));
+                .map(slot ->
+                        Obstacle.of(
+                                "blocks: block %d was due at %s, and a live quorum has not decided it"
+                                        .formatted(network.height() + 1, slot.plus(context.input().blockInterval()))));
     }
 
     private SuspectedFault follow(Obstacle seen, boolean isOutage) {
         Instant now = context.now();
         Duration polls = context.input().spec().rollout().gates().interval().duration();
-        Optional<SuspectedFault> known = Optional.ofNullable(stored.fault()).filter(fault -> !isOlder(fault.seenAt(), LONGEST_GAP.plus(polls)));
+        Optional<SuspectedFault> known =
+                Optional.ofNullable(stored.fault()).filter(fault -> !isOlder(fault.seenAt(), LONGEST_GAP.plus(polls)));
         return new SuspectedFault(
                 seen.message(),
                 known.map(SuspectedFault::since).orElse(now),
@@ -197,9 +242,12 @@ final class Probation {
 
     /** The rollback's waves are planned by the next reconcile, which a pause may suspend. */
     private PartialDecision fail(Obstacle cause) {
-        List<String> away = changed.stream().filter(one -> network.isDown(one) && one.isGone()).map(Masternode::name).toList();
-        PartialDecision failed = PartialDecision.of(context, state -> state.reopen(changed.stream().map(Masternode::name).toList(), away))
-                .then(reopened -> RolloutFailureHandler.fail(reopened, new Move.Fail(cause), "on probation"));
+        List<String> away =
+                changed.stream().filter(one -> network.isDown(one) && one.isGone()).map(Masternode::name).toList();
+        PartialDecision failed =
+                PartialDecision.of(
+                                context, state -> state.reopen(changed.stream().map(Masternode::name).toList(), away))
+                        .then(reopened -> RolloutFailureHandler.fail(reopened, new Move.Fail(cause), "on probation"));
         return failed.to(new Move.Wait());
     }
 }

@@ -1,7 +1,5 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.StagedCure;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
@@ -15,8 +13,10 @@ import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.StagedCure;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,7 +70,9 @@ final class RevisionFaults {
     /** A block that was due before the rollout says nothing about it. */
     private static Optional<Obstacle> stoppedBlocks(ReconcileContext context) {
         RolloutStatus rollout = context.current();
-        if (context.stable().isEmpty() || (rollout.onHaltedChain() && !context.keeps(Safeguard.WAVES)) || !hasReachedAny(context)) {
+        if (context.stable().isEmpty()
+                || (rollout.onHaltedChain() && !context.keeps(Safeguard.WAVES))
+                || !hasReachedAny(context)) {
             return Optional.empty();
         }
         long height = context.input().chain().status().height() + 1;

@@ -70,7 +70,7 @@ public final class Rollout {
         TimeNetworkStatus status =
                 StatusBuilder.build(
                         context, wait, duties.scaling(), duties.hibernated(), desired.getMetadata().getGeneration());
-        
+
         if (desired.getSpec().rollout().paused() && !context.network().masternodes().isEmpty()) {
             ChangePlan plan = Forecast.of(desired, observed, previous, now, false);
             status = status.toBuilder().pending(plan.hasChanges() ? plan.pending() : null).build();
@@ -92,7 +92,7 @@ public final class Rollout {
         }
         return Duties.before(context)
                 .then(Probation::evaluate)
-.then(Suspension::ifRequired)
+                .then(Suspension::ifRequired)
                 .then(next -> next.active().isPresent() ? proceed(next) : idle(next));
     }
 

@@ -1,13 +1,11 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.StagedCure;
-import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.PreflightStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.node.settings.Setting;
+import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.OldReleases;
@@ -22,7 +20,9 @@ import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.StagedCure;
 import io.timecoin.operator.rollout.reconcile.Strategies;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
@@ -39,7 +39,8 @@ import java.util.function.Predicate;
  *   <li>Masternodes that are down while the chain is live are excused: the gates check them only once they are live on
  *       the change.
  *   <li>On a live chain, the new image checks its settings first: {@link Preflight}.
- *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all masternodes restart at once and none is excused. A lost quorum gets a {@link StagedCure} first.
+ *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all
+ *       masternodes restart at once and none is excused. A lost quorum gets a {@link StagedCure} first.
  * </ol>
  */
 final class RolloutStart {
@@ -129,7 +130,8 @@ final class RolloutStart {
                     .then(next -> Preflight.skip(next, "the chain has halted"))
                     .then(RolloutStart::beginWaves);
         }
-        return lacksQuorum || context.input().chain().liveness() == ChainLiveness.DOUBTFUL ? PartialDecision.of(context).waitFor(QuorumBudget.obstacle(context.network()))
+        return lacksQuorum || context.input().chain().liveness() == ChainLiveness.DOUBTFUL
+                ? PartialDecision.of(context).waitFor(QuorumBudget.obstacle(context.network()))
                 : Preflight.evaluate(context).then(RolloutStart::beginWaves);
     }
 

@@ -17,7 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Tells the nodes that the stable revision is permanent. That is due after its {@link Probation}. A masternode may then be away, and a later rollout may have come and been rolled back.
+ * Tells the nodes that the stable revision is permanent. That is due after its {@link Probation}. A masternode may then
+ * be away, and a later rollout may have come and been rolled back.
  */
 final class UpgradeFinalizer {
     /** How long {@code POST /finalize} is repeated, because no response confirms that every node received it. */
@@ -34,7 +35,8 @@ final class UpgradeFinalizer {
         }
         List<Masternode> all = context.network().masternodes();
         List<Masternode> addressed =
-                context.history().probation().isPresent() ? all.stream().filter(one -> answersOnStable(context, one)).toList()
+                context.history().probation().isPresent()
+                        ? all.stream().filter(one -> answersOnStable(context, one)).toList()
                         : all;
         List<Action.FinalizeUpgrade> requests =
                 addressed.stream().map(one -> new Action.FinalizeUpgrade(one.name())).toList();
@@ -49,8 +51,11 @@ final class UpgradeFinalizer {
     private static Optional<Instant> dueSince(ReconcileContext context, RolloutStatus last) {
         Instant ended = Objects.requireNonNullElse(last.completedAt(), last.startedAt());
         Optional<ProbationStatus> probation = context.history().probation();
-        boolean isDue = last.step() == RolloutStep.COMPLETE
-                || (last.step() == RolloutStep.ROLLED_BACK && probation.isPresent() && mayFollowRollback(context));
+        boolean isDue =
+                last.step() == RolloutStep.COMPLETE
+                        || (last.step() == RolloutStep.ROLLED_BACK
+                                && probation.isPresent()
+                                && mayFollowRollback(context));
         return (probation.isEmpty() ? Optional.of(ended) : probation.map(ProbationStatus::passedAt))
                 .filter(_ -> isDue)
                 .map(passed -> passed.isAfter(ended) ? passed : ended);

@@ -90,7 +90,11 @@ final class WaveWaits {
             String message =
                     "proof: a restart must leave a quorum that does not need %s, which is about to vote and is unproven"
                             .formatted(MessageText.abbreviate(newcomers));
-            return withoutDeadline(context, new Obstacle(message, newcomers)).because(context.proven().doubtfulJoiner().isPresent() ? WaitReason.AWAITING_BLOCK : WaitReason.IN_PROGRESS);
+            return withoutDeadline(context, new Obstacle(message, newcomers))
+                    .because(
+                            context.proven().doubtfulJoiner().isPresent()
+                                    ? WaitReason.AWAITING_BLOCK
+                                    : WaitReason.IN_PROGRESS);
         }
 
         List<String> excused =

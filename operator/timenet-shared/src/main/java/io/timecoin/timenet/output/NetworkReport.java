@@ -66,14 +66,12 @@ public record NetworkReport(String name, String displayState, TimeNetworkStatus 
         if (RolloutPause.isIdle(status)) {
             addSection(lines, List.of(PauseText.NOTICE));
         }
-        
+
         addSection(lines, StatusLines.warnings(status).stream().map("warning: "::concat).toList());
         addSection(
                 lines, status.collateral().stream().map(CollateralStatus::message).filter(Objects::nonNull).toList());
         return List.copyOf(lines);
     }
-
-    
 
     /** On a screen, the three lines of the join string would follow the advice that matters. */
     private List<String> join(int width) {

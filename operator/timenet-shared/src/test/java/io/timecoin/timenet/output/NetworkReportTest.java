@@ -42,8 +42,6 @@ class NetworkReportTest {
                         "warning: MasternodesSpread False (HostHoldsTooMany): one host");
     }
 
-    
-
     @Test
     void aPendingRuleSetNeedsNoAction() {
         ChainStatus chain =

@@ -113,8 +113,6 @@ class NetworkScreenTest {
         assertThat(lines(status, USUAL)).element(1).asString().contains("last " + expected + " ago");
     }
 
-    
-
     @Test
     void coloursChangeNoWord() {
         NetworkScreen screen = new NetworkScreen("testnet", "RollingOut", rollingOut(4), NOW, List.of(), text -> text);

@@ -141,12 +141,12 @@ public final class Identities {
                 isCorrectingRuleSet()
                         ? applier.read(ConfigMap.class, names.genesis()).filter(this::isUnaccepted)
                         : Optional.empty();
-        return own.isPresent() && FirstRuleSet.isToBeCorrected(network.getSpec(), network.getStatus(), parse(own.get()));
+        return own.isPresent()
+                && FirstRuleSet.isToBeCorrected(network.getSpec(), network.getStatus(), parse(own.get()));
     }
 
     private boolean isCorrectingRuleSet() {
-        return network.getStatus() != null
-                && FirstRuleSet.isRefused(network.getStatus());
+        return network.getStatus() != null && FirstRuleSet.isRefused(network.getStatus());
     }
 
     /** Whether this network wrote the genesis, and no node is known to have run on it. */

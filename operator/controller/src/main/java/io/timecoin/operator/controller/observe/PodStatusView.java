@@ -46,7 +46,9 @@ record PodStatusView(Pod pod) {
 
     /** An image that was loaded onto its host has an ID without a repository, or with one that the runtime made up. */
     private static Optional<String> registryDigest(String imageId) {
-        return Optional.of(imageId).filter(id -> id.contains("@sha256:") && !id.contains("/import-")).map(id -> id.substring(id.indexOf('@') + 1));
+        return Optional.of(imageId)
+                .filter(id -> id.contains("@sha256:") && !id.contains("/import-"))
+                .map(id -> id.substring(id.indexOf('@') + 1));
     }
 
     boolean isReady() {

@@ -1,7 +1,5 @@
 package io.timecoin.operator.controller.resources;
 
-import io.timecoin.node.settings.LostList;
-import io.timecoin.operator.rollout.network.LostVoter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -9,6 +7,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.settings.HistoryMarker;
+import io.timecoin.node.settings.LostList;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.operator.platform.EndorsementList;
@@ -17,6 +16,7 @@ import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.network.LostVoter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -75,8 +75,10 @@ public final class ConfigMaps {
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
-                .addToData(unlessEmpty(LostList.FILE, LostList.render(LostVoter.ids(network.getSpec(), network.getStatus()))))
-.addToData(unlessEmpty(PaymentsToForget.FILE, PaymentsToForget.render(network.getSpec())))
+                .addToData(
+                        unlessEmpty(
+                                LostList.FILE, LostList.render(LostVoter.ids(network.getSpec(), network.getStatus()))))
+                .addToData(unlessEmpty(PaymentsToForget.FILE, PaymentsToForget.render(network.getSpec())))
                 .addToData(unlessEmpty(LogLevelOverride.FILE, LogLevelOverride.render(network.getSpec())))
                 .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .addToData(VolumeNotice.MARKER_FILE, VolumeNotice.MARKER_TEXT)
@@ -91,7 +93,8 @@ public final class ConfigMaps {
         return Stream.of(
                         EndorsementList.FILE,
                         RecoveryList.FILE,
-                        HistoryMarker.FILE, LostList.FILE,
+                        HistoryMarker.FILE,
+                        LostList.FILE,
                         PaymentsToForget.FILE,
                         LogLevelOverride.FILE)
                 .map(file -> peers.getData().getOrDefault(file, ""))

@@ -102,9 +102,14 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
     /** Returns a copy whose Pods name the image by this registry digest, unless it has one. */
     public RevisionContent pinnedTo(String digest) {
         SortedMap<String, PodTemplateSpec> pinned = new TreeMap<>(pools);
-        pinned.replaceAll((_, template) -> new PodTemplateSpecBuilder(template).editSpec()
-                .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
-                .withImage(image.contains("@") ? image : image + "@" + digest).endContainer().endSpec().build());
+        pinned.replaceAll((_, template) ->
+                new PodTemplateSpecBuilder(template)
+                        .editSpec()
+                        .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
+                        .withImage(image.contains("@") ? image : image + "@" + digest)
+                        .endContainer()
+                        .endSpec()
+                        .build());
         return new RevisionContent(id, image, pinned);
     }
 

@@ -1,8 +1,9 @@
 package io.timecoin.operator.controller.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The pipeline of rollouts.md, which needs only kubectl. */
@@ -20,9 +21,13 @@ class KubectlWaitIT {
             cluster.stopOperator();
 
             server.kubectl("annotate", "tnet/testnet", namespace, "time-coin.io/abort=none");
-            assertThat(await(server, namespace, "0s")).as("after an annotation, which the manual warns of").contains("condition met");
+            assertThat(await(server, namespace, "0s"))
+                    .as("after an annotation, which the manual warns of")
+                    .contains("condition met");
             cluster.apply(TestCluster.YAML.replace(":1.0.0", ":1.1.0"), Behaviour.WRONG_NETWORK);
-            assertThat(await(server, namespace, "0s")).as("before the operator has seen the edit").doesNotContain("condition met");
+            assertThat(await(server, namespace, "0s"))
+                    .as("before the operator has seen the edit")
+                    .doesNotContain("condition met");
             cluster.startOperator();
 
             assertThat(await(server, namespace, "3m")).contains("condition met");

@@ -1,12 +1,12 @@
 package io.timecoin.operator.rollout.forecast;
 
-import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Promotion;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -199,7 +199,10 @@ public final class Forecast {
                         .filter(rollout ->
                                 context.isRollback() || (rollout.hold() != null && Promotions.hold(rollout).isEmpty()))
                         .isPresent();
-        return !remaining.waves().isEmpty() && !isPast && (Promotions.isRequired(context, remaining.strategy()) || Promotions.soaks(context, remaining.strategy()));
+        return !remaining.waves().isEmpty()
+                && !isPast
+                && (Promotions.isRequired(context, remaining.strategy())
+                        || Promotions.soaks(context, remaining.strategy()));
     }
 
     /** A registration or deregistration takes effect within two blocks. */
@@ -225,7 +228,9 @@ public final class Forecast {
             held.add("spec.rollout.paused blocks all changes; " + PauseText.ADVICE);
         }
         held.addAll(hibernated.describeRefusals());
-        if (holdsAtCanaries() && Promotions.isRequired(context, remaining.strategy()) && context.input().spec().rollout().promotion() == Promotion.MANUAL) {
+        if (holdsAtCanaries()
+                && Promotions.isRequired(context, remaining.strategy())
+                && context.input().spec().rollout().promotion() == Promotion.MANUAL) {
             held.add("the rollout holds at its canaries until timenet promote");
         }
         if (!remaining.waves().isEmpty()) {

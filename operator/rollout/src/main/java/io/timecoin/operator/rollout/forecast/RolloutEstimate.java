@@ -108,7 +108,9 @@ final class RolloutEstimate {
             return Optional.empty();
         }
         List<Boolean> awaitsBlock =
-                IntStream.range(0, ended.waves()).mapToObj(wave -> (wave == 0 || onRequest) && !waivesFirstBlock()).toList();
+                IntStream.range(0, ended.waves())
+                        .mapToObj(wave -> (wave == 0 || onRequest) && !waivesFirstBlock())
+                        .toList();
         Course course = new Course(awaitsBlock, false, true, soak, Instant.MIN, onRequest);
         Function<Duration, Duration> error =
                 restart -> timeline.duration(start, course, restart).minus(took.get()).abs();
@@ -130,7 +132,13 @@ final class RolloutEstimate {
             return new Course(Collections.nCopies(waves, false), false, keepsQuorum, soak, headSlot, onRequest);
         }
         if (onRequest) {
-            return new Course(IntStream.range(0, waves).mapToObj(wave -> !votersOf(wave).isEmpty()).toList(), !signedSoFar().isEmpty(), true, soak, headSlot, true);
+            return new Course(
+                    IntStream.range(0, waves).mapToObj(wave -> !votersOf(wave).isEmpty()).toList(),
+                    !signedSoFar().isEmpty(),
+                    true,
+                    soak,
+                    headSlot,
+                    true);
         }
         Set<String> signed = new HashSet<>(signedSoFar());
         boolean hasFirstBlock = !signed.isEmpty();

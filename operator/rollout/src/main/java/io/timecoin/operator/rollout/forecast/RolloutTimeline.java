@@ -1,9 +1,9 @@
 package io.timecoin.operator.rollout.forecast;
 
 import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
-import io.timecoin.node.chain.Schedule;
 import io.timecoin.crds.v1alpha1.spec.GatesSpec;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import java.time.Duration;
@@ -34,7 +34,8 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
             boolean hasFirstBlock,
             boolean keepsQuorum,
             Duration soak,
-            Instant headSlot, boolean onRequest) {}
+            Instant headSlot,
+            boolean onRequest) {}
 
     /**
      * Returns the time from the start of the first wave to the end of the final gate.
@@ -44,7 +45,10 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
     Duration duration(Instant start, Course course, Duration restart) {
         Head head = new Head(course.headSlot(), start);
         int minAdvance = gates().blocks().minAdvance();
-        boolean isEveryWave = course.onRequest() ? gates().blocks().when() == BlockGateTiming.EVERY_WAVE : Gates.requiresBlocksInEveryWave(spec);
+        boolean isEveryWave =
+                course.onRequest()
+                        ? gates().blocks().when() == BlockGateTiming.EVERY_WAVE
+                        : Gates.requiresBlocksInEveryWave(spec);
         Instant passed = start;
         Instant ready = start;
         for (int wave = 0; wave < course.awaitsBlock().size(); wave++) {
@@ -89,13 +93,13 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
      * genesis.
      */
     Duration firstStart(Instant start, Duration untilReady) {
-        boolean onRequest = Schedule.hasExtraBlocks(spec.chain().firstRuleSetOrDefault(), interval) && !Boolean.FALSE.equals(gates().blocks().early());
-        Duration further = (onRequest ? Schedule.EXTRA_BLOCK_GAP : interval).multipliedBy(gates().blocks().minAdvance() - 1L);
+        boolean onRequest =
+                Schedule.hasExtraBlocks(spec.chain().firstRuleSetOrDefault(), interval)
+                        && !Boolean.FALSE.equals(gates().blocks().early());
+        Duration further =
+                (onRequest ? Schedule.EXTRA_BLOCK_GAP : interval).multipliedBy(gates().blocks().minAdvance() - 1L);
         return Duration.between(
-                start,
-                later(
-                        start.plus(untilReady).plus(gateWindow()),
-                        slot.plus(interval).plus(further)));
+                start, later(start.plus(untilReady).plus(gateWindow()), slot.plus(interval).plus(further)));
     }
 
     private Duration gateWindow() {

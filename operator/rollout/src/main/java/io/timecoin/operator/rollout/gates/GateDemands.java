@@ -16,7 +16,9 @@ import java.util.Set;
  * @param supportedRelease whether the nodes must run a supported release. A network may keep the image that it has
  */
 public record GateDemands(
-        Set<String> signers, Set<String> leaders, Map<String, Long> seenAt,
+        Set<String> signers,
+        Set<String> leaders,
+        Map<String, Long> seenAt,
         Optional<Long> firstBlock,
         boolean approvals,
         boolean supportedRelease,
@@ -29,7 +31,7 @@ public record GateDemands(
 
     public GateDemands {
         signers = Set.copyOf(signers);
- leaders = Set.copyOf(leaders);
+        leaders = Set.copyOf(leaders);
         seenAt = Map.copyOf(seenAt);
     }
 }

@@ -49,10 +49,11 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
                 && switch (verdicts.getOrDefault(GateName.BLOCKS, Verdict.pass())) {
                     case Verdict.Pass(), Verdict.Unknown _ -> false;
                     case Verdict.Blocked _ -> true;
-                    case Verdict.Fail fail -> switch (fail.cause()) {
-                        case NEXT_BLOCK, FIRST_BLOCK, LED_BLOCK -> true;
-                        case PASSING, PERMANENT, NOT_A_MASTERNODE -> false;
-                    };
+                    case Verdict.Fail fail ->
+                            switch (fail.cause()) {
+                                case NEXT_BLOCK, FIRST_BLOCK, LED_BLOCK -> true;
+                                case PASSING, PERMANENT, NOT_A_MASTERNODE -> false;
+                            };
                 };
     }
 

@@ -63,7 +63,9 @@ public final class Gates {
 
     /** Whether the blocks gate needs a signed block in this evaluation, rather than heartbeats. */
     public static boolean requiresBlock(GateContext context) {
-        return BlocksGate.requiresBlocks(context, context.isFinalGate()) || !context.demands().leaders().isEmpty() || !context.demands().signers().isEmpty();
+        return BlocksGate.requiresBlocks(context, context.isFinalGate())
+                || !context.demands().leaders().isEmpty()
+                || !context.demands().signers().isEmpty();
     }
 
     /** Evaluates the given gates. */

@@ -1,8 +1,8 @@
 package io.timecoin.operator.rollout.network;
 
-import io.timecoin.node.chain.Schedule;
 import io.timecoin.crds.v1alpha1.status.CatchUpStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,8 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         0,
                         null,
                         null,
-                        null, false,
+                        null,
+                        false,
                         slotSeenAt(network, known, now),
                         quorumRegainedAt(network, known, now));
         ChainLiveness liveness = evaluateLiveness(network, next, interval, now);
@@ -87,7 +88,8 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
     }
 
     /**
-     * The slot of the newest block, if it lies further in the future than 1.7.0 could run a chain ahead, and no block has come for longer than an interval. While blocks come, it is the observer's clock that may be wrong.
+     * The slot of the newest block, if it lies further in the future than 1.7.0 could run a chain ahead, and no block
+     * has come for longer than an interval. While blocks come, it is the observer's clock that may be wrong.
      */
     public Optional<Instant> aheadOfClockUntil(Duration interval, Instant now) {
         Instant advancedAt = status.slotSeenAt();
@@ -137,10 +139,13 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
     }
 
     private static @Nullable Instant quorumRegainedAt(Network network, Optional<ChainStatus> known, Instant now) {
-        if (network.height() > known.map(ChainStatus::height).orElse(0L) || quorumLostSince(network, known, now) != null) {
+        if (network.height() > known.map(ChainStatus::height).orElse(0L)
+                || quorumLostSince(network, known, now) != null) {
             return null;
         }
-        return known.map(ChainStatus::quorumLostSince).isPresent() ? now : known.map(ChainStatus::quorumRegainedAt).orElse(null);
+        return known.map(ChainStatus::quorumLostSince).isPresent()
+                ? now
+                : known.map(ChainStatus::quorumRegainedAt).orElse(null);
     }
 
     /** Returns the state for a network that is hibernated or resuming, where missing blocks are not a halt. */
@@ -155,7 +160,8 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                                 status.quorum(),
                                 null,
                                 status.missedSlots())
-                        .withCatchUp(status.catchUp()).withTimes(status.slotSeenAt(), null),
+                        .withCatchUp(status.catchUp())
+                        .withTimes(status.slotSeenAt(), null),
                 ChainLiveness.LIVE,
                 false);
     }
@@ -168,7 +174,9 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
         if (network.isSeenByEnough() && isOverdue(status, interval, now)) {
             // Voters that have just returned need a few rounds for the overdue block.
             Instant regained = status.quorumRegainedAt();
-            return regained != null && now.isBefore(regained.plus(ROUNDS_GRACE_PERIOD)) ? ChainLiveness.DOUBTFUL : ChainLiveness.HALTED;
+            return regained != null && now.isBefore(regained.plus(ROUNDS_GRACE_PERIOD))
+                    ? ChainLiveness.DOUBTFUL
+                    : ChainLiveness.HALTED;
         }
         return lostSince != null ? ChainLiveness.DOUBTFUL : ChainLiveness.LIVE;
     }

@@ -1,9 +1,10 @@
 package io.timecoin.operator.rollout.network;
 
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.node.chain.Schedule;
 import java.time.Duration;
 import java.util.Objects;
-import io.timecoin.node.chain.Schedule;
-import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+
 /** Says whether a chain can have a block between two slots, and how to count such blocks (rollout-reference.md). */
 public final class ExtraBlocks {
     /**

@@ -1,7 +1,7 @@
 package io.timecoin.operator.rollout.network;
 
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * One Pod or process of a masternode.

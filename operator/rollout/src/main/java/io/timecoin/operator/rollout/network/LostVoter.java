@@ -1,14 +1,14 @@
 package io.timecoin.operator.rollout.network;
 
-import org.jspecify.annotations.Nullable;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A voter of this network that {@code spec.recovery.lost} names, and that the quorum still counts. */
 public record LostVoter(String name, String nodeId) {
@@ -39,7 +39,9 @@ public record LostVoter(String name, String nodeId) {
     /** Returns their node IDs by the stored status, for the file from which the other voters learn to unseat them. */
     public static List<String> ids(TimeNetworkSpec spec, @Nullable TimeNetworkStatus status) {
         List<String> lost = spec.recovery() == null ? List.of() : spec.recovery().lost();
-        return stored(lost, Optional.ofNullable(status).map(TimeNetworkStatus::chain)).stream().map(LostVoter::nodeId).toList();
+        return stored(lost, Optional.ofNullable(status).map(TimeNetworkStatus::chain)).stream()
+                .map(LostVoter::nodeId)
+                .toList();
     }
 
     /** Finds them in the stored status, for when no node responds. */

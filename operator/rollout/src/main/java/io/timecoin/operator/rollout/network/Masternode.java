@@ -172,9 +172,7 @@ public record Masternode(
 
     /** Whether it has crashed so often that waiting is unlikely to help. */
     public boolean isInCrashLoop() {
-        return container instanceof ContainerState.Waiting waiting
-                && waiting.isCrashLoop()
-                && hasCrashedOften();
+        return container instanceof ContainerState.Waiting waiting && waiting.isCrashLoop() && hasCrashedOften();
     }
 
     /** Whether it has restarted as often as in a crash loop, even if it runs now. */

@@ -1,9 +1,9 @@
 package io.timecoin.operator.rollout.network;
 
-import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,8 +66,10 @@ public final class Network {
         genesis = mostCommonGenesis(answers.values());
         chainAnswers = chainAnswers().count();
         head = chainAnswers().max(Comparator.comparingLong(status -> status.chain().height()));
-        rulesInForce = head.map(status -> status.rules().inForce())
-                .or(() -> known.map(ChainStatus::rules).map(RulesStatus::inForce)).orElse(0);
+        rulesInForce =
+                head.map(status -> status.rules().inForce())
+                        .or(() -> known.map(ChainStatus::rules).map(RulesStatus::inForce))
+                        .orElse(0);
         Map<String, String> nameById = namesById(observed.registrations());
         lostVoters =
                 head.map(status -> LostVoter.seated(lost, status, nameById))

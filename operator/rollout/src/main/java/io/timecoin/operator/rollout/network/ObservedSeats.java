@@ -63,7 +63,7 @@ public final class ObservedSeats {
                 continue;
             }
             if (seen.atHead()) {
- seenAtHead.add(seen.nodeId());
+                seenAtHead.add(seen.nodeId());
                 atHead.add(seen.nodeId());
             }
             seen.lastHeartbeat()

@@ -24,7 +24,7 @@ public final class SigningActivity {
                 if (isAlone || !seen.nodeId().equals(status.nodeId())) {
                     lastSigned.merge(seen.nodeId(), seen.lastSignedHeight(), Math::max);
                     lastLed.merge(seen.nodeId(), seen.lastLedHeight(), Math::max);
-seen.lastHeartbeat().ifPresent(at -> heartbeatsOf(seen.nodeId()).add(at));
+                    seen.lastHeartbeat().ifPresent(at -> heartbeatsOf(seen.nodeId()).add(at));
                     if (seen.active()) {
                         active.add(seen.nodeId());
                     }

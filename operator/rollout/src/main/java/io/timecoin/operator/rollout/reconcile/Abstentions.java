@@ -1,13 +1,13 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import io.timecoin.operator.rollout.network.ExtraBlocks;
-import java.time.Instant;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.VoterAbstention;
+import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Remedy;
 import io.timecoin.operator.rollout.network.VoterState;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -36,7 +36,9 @@ public final class Abstentions {
     public static boolean isHealing(ReconcileContext context, Masternode voter) {
         Network network = context.network();
         int late = context.input().hasExtraBlocks() ? ExtraBlocks.CHANCES : LATE_CLOSING_BLOCKS;
-        return network.statusOf(voter).flatMap(status -> status.readiness().abstention()).filter(wait -> network.height() < wait.countsAt() + late)
+        return network.statusOf(voter)
+                        .flatMap(status -> status.readiness().abstention())
+                        .filter(wait -> network.height() < wait.countsAt() + late)
                         .isPresent()
                 && isWithin(context, voter, BLOCKS_TO_COUNT + LATE_CLOSING_BLOCKS);
     }
@@ -46,14 +48,18 @@ public final class Abstentions {
         return context.stable().isPresent()
                 && network.isVoter(voter)
                 && voter.instance().filter(running -> running.restarts() == 0).isPresent()
-                && (network.height() <= context.input().processes().seenAt().getOrDefault(voter.name(), 0L) + blocks || mayStillSync(context, voter))
+                && (network.height() <= context.input().processes().seenAt().getOrDefault(voter.name(), 0L) + blocks
+                        || mayStillSync(context, voter))
                 && !network.lacksQuorum();
     }
 
-    /** Extra blocks can use those heights up while it syncs, so there it has an interval, in which it sees a slot too. */
+    /**
+     * Extra blocks can use those heights up while it syncs, so there it has an interval, in which it sees a slot too.
+     */
     private static boolean mayStillSync(ReconcileContext context, Masternode voter) {
         Instant since = context.now().minus(context.input().blockInterval());
-        return context.input().hasExtraBlocks() && voter.instance().filter(running -> running.startedAt().isAfter(since)).isPresent();
+        return context.input().hasExtraBlocks()
+                && voter.instance().filter(running -> running.startedAt().isAfter(since)).isPresent();
     }
 
     /** Describes each of the {@linkplain CountingVoters#withheld withheld} voters, beginning with its name. */
@@ -93,7 +99,9 @@ public final class Abstentions {
                     : "counts again once it has synced to height " + wait.countsAt();
         }
         String due =
-                network.headSlot().filter(_ -> !input.hasExtraBlocks()).map(head -> ", due at " + head.plus(input.blockInterval().multipliedBy(ahead)))
+                network.headSlot()
+                        .filter(_ -> !input.hasExtraBlocks())
+                        .map(head -> ", due at " + head.plus(input.blockInterval().multipliedBy(ahead)))
                         .orElse("");
         return wait.needsClosingBlock()
                 ? "counts again after a closing block, from height %d%s".formatted(wait.countsAt(), due)

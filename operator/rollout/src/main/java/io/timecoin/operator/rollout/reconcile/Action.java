@@ -24,7 +24,8 @@ public sealed interface Action {
     record Recreate(String masternode, String revision) implements Action {}
 
     /**
-     * Deletes this instance, without force and only if it is still the current one. It is not ready, runs an old revision and blocks its own replacement, or it runs another build than it is pinned to.
+     * Deletes this instance, without force and only if it is still the current one. It is not ready, runs an old
+     * revision and blocks its own replacement, or it runs another build than it is pinned to.
      */
     record DeleteStuck(String masternode, String instance) implements Action {}
 
@@ -35,7 +36,8 @@ public sealed interface Action {
     record FinalizeUpgrade(String masternode) implements Action {}
 
     /**
-     * Asks the voter for an extra block at this height, with {@code POST /open-slot}. It is repeated until the block exists, and a node that refuses is unaffected.
+     * Asks the voter for an extra block at this height, with {@code POST /open-slot}. It is repeated until the block
+     * exists, and a node that refuses is unaffected.
      */
     record RequestBlock(String masternode, long height) implements Action {}
 

@@ -63,7 +63,8 @@ public final class EarlierOperators {
     }
 
     /**
-     * Operators before 1.7.0 record neither processes nor restarts. A plain restart is not recorded, so it proves no other voter.
+     * Operators before 1.7.0 record neither processes nor restarts. A plain restart is not recorded, so it proves no
+     * other voter.
      */
     private static List<String> restarted(RolloutStatus stored, ReconcileInput input) {
         return input.network().names(one -> one.hasTemplateOf(stored.revision()) && !isOnStable(one.name(), input));

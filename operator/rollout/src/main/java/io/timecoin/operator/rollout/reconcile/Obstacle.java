@@ -1,7 +1,7 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a rollout waits for, or why it fails.

@@ -82,7 +82,8 @@ public final class ProvenVoters {
 
     /** Whether a voter lacks nothing but a signature that the next block may bring. */
     public boolean awaitsBlock() {
-        return Stream.of(Doubt.UNSIGNED, Doubt.LATE).anyMatch(doubt -> own.containsValue(doubt) || external.containsValue(doubt));
+        return Stream.of(Doubt.UNSIGNED, Doubt.LATE)
+                .anyMatch(doubt -> own.containsValue(doubt) || external.containsValue(doubt));
     }
 
     /** Names the own voters that are live, and are seen not to do their job. */
@@ -214,7 +215,7 @@ public final class ProvenVoters {
     }
 
     /** Whether a voter says that it approves payments, and the others see that. */
- public static boolean isSeenToApprove(Network network, Masternode voter) {
+    public static boolean isSeenToApprove(Network network, Masternode voter) {
         return network.statusOf(voter)
                 .filter(status -> status.payments().approves() && !network.approvals().isOverdue(status))
                 .filter(status -> network.payments().faultOf(status).isEmpty())

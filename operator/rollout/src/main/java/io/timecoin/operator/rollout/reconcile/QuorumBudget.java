@@ -55,7 +55,8 @@ public final class QuorumBudget {
 
     /**
      * Whether restarts should wait because the next block is imminent or being decided. A wave waits at most two
-     * intervals, and not at all for a chain that is behind its schedule. With extra blocks, a block can be due at any moment, so none is better than another.
+     * intervals, and not at all for a chain that is behind its schedule. With extra blocks, a block can be due at any
+     * moment, so none is better than another.
      */
     public static boolean isBlockDue(ReconcileContext context) {
         Duration interval = context.input().blockInterval();

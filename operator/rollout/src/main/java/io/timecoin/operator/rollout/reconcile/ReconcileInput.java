@@ -1,12 +1,10 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
-import java.util.Collections;
-import io.timecoin.operator.rollout.network.ExtraBlocks;
-import io.timecoin.crds.v1alpha1.TimeSpan;
 import static java.util.Objects.requireNonNullElse;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeSpan;
+import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
@@ -17,6 +15,7 @@ import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.ChainTracker;
+import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
@@ -33,6 +32,7 @@ import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -209,8 +209,10 @@ public record ReconcileInput(
     /** Returns how long a change holds after its first wave or its canaries. */
     public Duration soak() {
         boolean isMainnet = spec.chain().network() == ChainNetwork.MAINNET;
-        Duration first = Optional.ofNullable(spec.rollout().firstWaveSoak()).map(TimeSpan::duration)
-                .orElse(isMainnet && requestsBlocks() ? MAINNET_SOAK : Duration.ZERO);
+        Duration first =
+                Optional.ofNullable(spec.rollout().firstWaveSoak())
+                        .map(TimeSpan::duration)
+                        .orElse(isMainnet && requestsBlocks() ? MAINNET_SOAK : Duration.ZERO);
         return Collections.max(List.of(first, spec.rollout().soak().duration()));
     }
 

@@ -49,7 +49,11 @@ public final class Scopes {
                     .forEach(one -> skipped.add(one.name()));
         }
         if (hasFailedOnStableToo(context)) {
-            context.network().matching(one -> context.network().isVoter(one) && !one.isAssigned(target) && context.proven().doesItsJob(one))
+            context.network()
+                    .matching(one ->
+                            context.network().isVoter(one)
+                                    && !one.isAssigned(target)
+                                    && context.proven().doesItsJob(one))
                     .forEach(one -> skipped.add(one.name()));
         }
         Network network = context.network();
@@ -85,12 +89,13 @@ public final class Scopes {
      */
     private static boolean hasFailedOnStableToo(ReconcileContext context) {
         return context.policy().isUndoing()
-                && context.network().has(one ->
-                        context.network().isVoter(one)
-                                && one.runs(context.target().id())
-                                && context.standing(one).isOnTrial()
-                                && !context.standing(one).isExcused()
-                                && one.isInCrashLoop());
+                && context.network()
+                        .has(one ->
+                                context.network().isVoter(one)
+                                        && one.runs(context.target().id())
+                                        && context.standing(one).isOnTrial()
+                                        && !context.standing(one).isExcused()
+                                        && one.isInCrashLoop());
     }
 
     /** One on the stable revision is on trial for a restart, which may not have happened yet. */

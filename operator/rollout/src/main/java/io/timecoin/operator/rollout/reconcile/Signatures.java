@@ -1,9 +1,9 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.crds.v1alpha1.spec.BlockGateSpec;
 import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
 import io.timecoin.operator.rollout.network.ExternalVoter;
+import io.timecoin.operator.rollout.network.ExtraBlocks;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.ObservedProcesses;
@@ -52,7 +52,8 @@ final class Signatures {
         signers =
                 network.masternodes(
                         one -> network.isVoter(one) && context.isTouched(one) && hasOwn(one) && works.test(one));
-        provenWithChange = signers.stream().filter(one -> isRestarted(one) && !context.standing(one).isOnTrial()).toList();
+        provenWithChange =
+                signers.stream().filter(one -> isRestarted(one) && !context.standing(one).isOnTrial()).toList();
     }
 
     /** Returns why a voter does not count as signing; empty if it does. */
@@ -119,7 +120,9 @@ final class Signatures {
         return hasMissed(name, processes.hasSigned(name) ? LONGEST_SILENCE.dividedBy(gap) : first);
     }
 
-    /** The blocks that make a voter silent are two minutes of a busy chain with extra blocks, and hours of an idle one. */
+    /**
+     * The blocks that make a voter silent are two minutes of a busy chain with extra blocks, and hours of an idle one.
+     */
     private boolean isUnusuallyLate(String name) {
         return context.input().hasExtraBlocks() && hasMissed(name, 0);
     }

@@ -1,13 +1,14 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
-import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+
 /**
  * Brings a change to a network that has lost its quorum in two stages (rollout-reference.md, A halted chain). The
  * voters that cannot run get it first. That is often enough, and the others then keep their canary and their gates.
@@ -21,7 +22,9 @@ public final class StagedCure {
     /** Whether the quorum is lost, and the voters that run must not get the change yet. */
     static boolean sparesOthers(ReconcileContext context) {
         Instant lost = context.input().chain().status().quorumLostSince();
-        if (lost == null || context.input().spec().rollout().strategy() == RolloutStrategy.ALL_AT_ONCE || needsRecovery(context.network())) {
+        if (lost == null
+                || context.input().spec().rollout().strategy() == RolloutStrategy.ALL_AT_ONCE
+                || needsRecovery(context.network())) {
             return false;
         }
         Instant from = lost.plus(Outages.QUORUM_LOST_LIMIT);
@@ -45,7 +48,10 @@ public final class StagedCure {
     /** Whether the waves have begun without a quorum, which has not been back since. */
     public static boolean isUnderWay(ReconcileContext context) {
         Instant lost = context.input().chain().status().quorumLostSince();
-        if (lost == null || context.active().filter(RolloutStatus::onHaltedChain).isEmpty() || context.isRollback() || !context.keeps(Safeguard.WAVES)) {
+        if (lost == null
+                || context.active().filter(RolloutStatus::onHaltedChain).isEmpty()
+                || context.isRollback()
+                || !context.keeps(Safeguard.WAVES)) {
             return false;
         }
         Instant planned = context.current().waveStartedAt();

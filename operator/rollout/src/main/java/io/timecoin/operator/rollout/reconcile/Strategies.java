@@ -13,7 +13,10 @@ public final class Strategies {
 
     /** Whether there is no block production to protect. */
     public static boolean needsNoBlocks(ReconcileContext context) {
-        return isFirstStart(context) || (Outages.haveStoppedChain(context) && !context.input().isInBriefOutage() && !StagedCure.sparesOthers(context));
+        return isFirstStart(context)
+                || (Outages.haveStoppedChain(context)
+                        && !context.input().isInBriefOutage()
+                        && !StagedCure.sparesOthers(context));
     }
 
     /** Whether the network has never run a revision to its end, and has no live quorum. */

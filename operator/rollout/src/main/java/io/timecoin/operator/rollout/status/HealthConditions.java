@@ -134,7 +134,7 @@ record HealthConditions(ReconcileContext context, Network network) {
                     "blocks are advancing, but these live masternodes sign none: " + MessageText.abbreviate(silent);
             return yes(type, ConditionReason.MEMBERS_SILENT, who);
         }
-        
+
         // A single overdue slot, which every new chain has after its first block, is decided at once.
         return CatchUp.of(context.input().chain().status())
                 .filter(progress -> progress.lag().dividedBy(context.input().blockInterval()) > 1)
@@ -156,7 +156,6 @@ record HealthConditions(ReconcileContext context, Network network) {
         return context.input()
                 .chain()
                 .aheadOfClockUntil(context.input().blockInterval(), context.input().now())
-                
                 .map(slot ->
                         "the chain is ahead of the clock, so no block comes before %s; check the clocks of the hosts, and wait"
                                 .formatted(slot.plus(context.input().blockInterval())));

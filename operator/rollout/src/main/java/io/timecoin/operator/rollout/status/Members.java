@@ -35,7 +35,7 @@ final class Members {
     static List<MemberStatus> of(ReconcileContext context) {
         Network network = context.network();
         String revision = context.input().desired().id();
-        
+
         MemberTemplates templates = new MemberTemplates(context);
         boolean all = network.masternodes().size() <= FULL_LIST_LIMIT;
         return network.matching(one -> all || !isHealthy(context.input(), one, revision))
@@ -126,7 +126,7 @@ final class Members {
     }
 
     private static boolean isHealthy(ReconcileInput input, Masternode masternode, String revision) {
- Network network = input.network();
+        Network network = input.network();
         return network.isLive(masternode)
                 && network.isReady(masternode)
                 && masternode.runs(revision)

@@ -60,12 +60,23 @@ final class RolloutCondition {
             return no(type, ConditionReason.PAUSED, plan);
         }
         String old = OldReleases.problem(context.network(), _ -> true).map("; "::concat).orElse("");
-        return yes(type, ConditionReason.AS_EXPECTED, image + " on every masternode" + probation(context) + old + idlePause(context));
+        return yes(
+                type,
+                ConditionReason.AS_EXPECTED,
+                image + " on every masternode" + probation(context) + old + idlePause(context));
     }
 
     private static String probation(ReconcileContext context) {
-        return context.history().runningProbation().map(running -> "; on probation until %s and a block on schedule%s".formatted(running.until(),
-                Optional.ofNullable(running.fault()).map(fault -> "; it fails if this lasts: " + fault.message()).orElse(""))).orElse("");
+        return context.history()
+                .runningProbation()
+                .map(running ->
+                        "; on probation until %s and a block on schedule%s"
+                                .formatted(
+                                        running.until(),
+                                        Optional.ofNullable(running.fault())
+                                                .map(fault -> "; it fails if this lasts: " + fault.message())
+                                                .orElse("")))
+                .orElse("");
     }
 
     /** A pause outlasts the rollout that it was meant for, and would hold the next one. */

@@ -1,6 +1,5 @@
 package io.timecoin.operator.rollout.status;
 
-import io.timecoin.operator.rollout.reconcile.MovedTags;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.PlannedWave;
@@ -13,6 +12,7 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.MovedTags;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,9 @@ public final class StatusBuilder {
                                                 new StableRevision(
                                                         stable.id(),
                                                         stable.image(),
-                                                        context.history().stableFields().hashes(), context.history().probation().orElse(null), MovedTags.build(context).orElse(null)))
+                                                        context.history().stableFields().hashes(),
+                                                        context.history().probation().orElse(null),
+                                                        MovedTags.build(context).orElse(null)))
                                         .orElse(null))
                         .plan(numbered(wait.plan()))
                         .failedRevision(context.history().failed().orElse(null))

@@ -22,8 +22,6 @@ public final class RolloutText {
         return rollout.changes().contains(IMAGE) ? rollout.image() + " with " + fields : fields;
     }
 
-    
-
     /** Names the change, and why it was given up. */
     public static String failure(RolloutStatus rollout) {
         String cause = Objects.requireNonNullElse(rollout.failure(), "");

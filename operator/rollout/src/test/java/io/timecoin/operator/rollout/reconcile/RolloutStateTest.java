@@ -1,6 +1,5 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
@@ -15,6 +14,7 @@ import io.timecoin.operator.rollout.simulation.Scenario;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,10 @@ class RolloutStateTest {
                 new Transition("abort", IN_PROGRESS + FAILED, state -> state.abort("a request")),
                 new Transition("rollBack", IN_PROGRESS + FAILED + "RolledBack", state -> state.rollBack(ONE, ONE)),
                 new Transition("restartOnStable", BACK, state -> state.restartOnStable(ONE)),
-                new Transition("complete", FORWARD + FAILED + "Complete RolledBack", state -> state.complete(Optional.empty())),
+                new Transition(
+                        "complete",
+                        FORWARD + FAILED + "Complete RolledBack",
+                        state -> state.complete(Optional.empty())),
                 new Transition("endRolledBack", BACK + "Starting Preflight Failed", RolloutState::endRolledBack),
                 new Transition("endFailedInPlace", FORWARD, RolloutState::endFailedInPlace),
                 new Transition("endFailed", IN_PROGRESS, RolloutState::endFailed),

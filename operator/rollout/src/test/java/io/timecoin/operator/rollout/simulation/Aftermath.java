@@ -1,17 +1,19 @@
 package io.timecoin.operator.rollout.simulation;
 
-import java.util.stream.Collectors;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Collectors;
+
 /**
- * The last episode of a {@link Story}, on a network that has reached its spec: a fault after a rollout has completed, an
- * owner who flees it, a lost volume or quorum, and what extra blocks must prove. Each ends with what must be true of the
- * nodes themselves.
+ * The last episode of a {@link Story}, on a network that has reached its spec: a fault after a rollout has completed,
+ * an owner who flees it, a lost volume or quorum, and what extra blocks must prove. Each ends with what must be true of
+ * the nodes themselves.
  */
 final class Aftermath {
     private final Dice dice;
@@ -32,13 +34,26 @@ final class Aftermath {
 
     void episode() {
         world.reconcile();
-        if (world.hasStableFault() || !perils.isHealthy() || !world.isIdle() || network.quorum().faultTolerance() == 0
+        if (world.hasStableFault()
+                || !perils.isHealthy()
+                || !world.isIdle()
+                || network.quorum().faultTolerance() == 0
                 || network.nodes().stream().anyMatch(node -> node.behaviour != Behaviour.GOOD)) {
             return;
         }
-        owner.edit("the default rollout", tree -> tree.withObject("/rollout").put("strategy", "Parallel").put("onFailure", "Rollback")
-                .put("historyLimit", 10).put("progressDeadline", "10m").withObject("/gates/blocks").put("when", "Auto").put("signedByUpgraded", true));
-        boolean requestsBlocks = network.hasExtraBlocks() && !Boolean.FALSE.equals(scenario.spec().rollout().gates().blocks().early());
+        owner.edit(
+                "the default rollout",
+                tree ->
+                        tree.withObject("/rollout")
+                                .put("strategy", "Parallel")
+                                .put("onFailure", "Rollback")
+                                .put("historyLimit", 10)
+                                .put("progressDeadline", "10m")
+                                .withObject("/gates/blocks")
+                                .put("when", "Auto")
+                                .put("signedByUpgraded", true));
+        boolean requestsBlocks =
+                network.hasExtraBlocks() && !Boolean.FALSE.equals(scenario.spec().rollout().gates().blocks().early());
         switch (requestsBlocks && !dice.oneIn(4) ? 4 + dice.below(3) : dice.below(4)) {
             case 0 -> failOnProbation();
             case 1 -> fleeACompletedRelease();
@@ -53,7 +68,8 @@ final class Aftermath {
     private void failOnProbation() {
         String release = completeAnUpgrade();
         world.pass(dice.seconds(5, 60, 180));
-        Behaviour fault = dice.pick(List.of(Behaviour.CRASHES, Behaviour.HANGS, Behaviour.NEVER_APPROVES, Behaviour.NEVER_SIGNS));
+        Behaviour fault =
+                dice.pick(List.of(Behaviour.CRASHES, Behaviour.HANGS, Behaviour.NEVER_APPROVES, Behaviour.NEVER_SIGNS));
         strike(world.ledger.voters(), release, fault);
 
         world.passUntil(network.interval().plusMinutes(10), () -> votersOn(release).isEmpty());
@@ -101,7 +117,8 @@ final class Aftermath {
     private void spoilMidway() {
         untilFirstWave();
         world.note("what the nodes read at their start makes them sign nothing");
-        network.spoilStarts(network.nodes().stream().map(node -> node.pool).collect(Collectors.toSet()), Behaviour.NEVER_SIGNS);
+        network.spoilStarts(
+                network.nodes().stream().map(node -> node.pool).collect(Collectors.toSet()), Behaviour.NEVER_SIGNS);
         perils.untilAtRest();
     }
 
@@ -115,7 +132,8 @@ final class Aftermath {
         owner.edit("no hold", tree -> tree.withObject("/rollout").put("promotion", "Automatic").put("soak", "0s"));
         Instant start = network.now();
         completeAnUpgrade();
-        assertThat(Duration.between(start, network.now())).as("the virtual time of an upgrade with extra blocks")
+        assertThat(Duration.between(start, network.now()))
+                .as("the virtual time of an upgrade with extra blocks")
                 .isLessThan(Duration.ofSeconds(45L * network.nodes().size()));
     }
 
@@ -131,7 +149,10 @@ final class Aftermath {
     }
 
     private void untilComplete() {
-        for (int i = 0; i < network.nodes().size() && !(world.leaders.areUpToDate() && scenario.rollout().completedAt() != null); i++) {
+        for (int i = 0;
+                i < network.nodes().size()
+                        && !(world.leaders.areUpToDate() && scenario.rollout().completedAt() != null);
+                i++) {
             perils.untilAtRest();
         }
         assertThat(scenario.rollout().step()).as("the end of a good upgrade").isEqualTo(RolloutStep.COMPLETE);

@@ -11,7 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the gates and the deadline make of extra blocks, and of a chain that 1.7.0 has run ahead. All times are virtual. */
+/**
+ * What the gates and the deadline make of extra blocks, and of a chain that 1.7.0 has run ahead. All times are virtual.
+ */
 class AheadOfScheduleTest {
     @ParameterizedTest
     @ValueSource(ints = {595, 450, 300, 150, 40})
@@ -66,10 +68,12 @@ class AheadOfScheduleTest {
         ObservedRollout rollout = beforeSlot(590);
         rollout.network.follow(4);
         rollout.network.runAhead(2);
-        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(12)).scenario, "BlocksAdvancing").getStatus()).isEqualTo("True");
+        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(12)).scenario, "BlocksAdvancing").getStatus())
+                .isEqualTo("True");
 
         rollout.network.runAhead(6);
-        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(12)).scenario, "BlocksAdvancing").getReason()).isEqualTo("ChainAheadOfClock");
+        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(12)).scenario, "BlocksAdvancing").getReason())
+                .isEqualTo("ChainAheadOfClock");
     }
 
     @ParameterizedTest

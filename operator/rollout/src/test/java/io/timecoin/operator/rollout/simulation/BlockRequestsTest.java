@@ -1,19 +1,19 @@
 package io.timecoin.operator.rollout.simulation;
 
-import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
-import io.timecoin.operator.rollout.reconcile.EventReason;
-import io.timecoin.operator.rollout.network.Revision;
-import java.util.Set;
 import static io.timecoin.operator.rollout.simulation.AheadOfScheduleTest.beforeSlot;
 import static io.timecoin.operator.rollout.simulation.ObservedRollout.early;
 import static io.timecoin.operator.rollout.simulation.ObservedRollout.voters;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,13 +24,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class BlockRequestsTest {
     @ParameterizedTest
-    @CsvSource({"Testnet, 10m, 5, , true", "Mainnet, 10m, 5, , true", "Testnet, 10m, 5, false, false", "Testnet, 10m, 4, true, false", "Testnet, 11s, 5, , true", "Testnet, 10s, 5, true, false"})
-    void theRuleSetTheIntervalAndOneFieldDecide(String network, String interval, int rules, @Nullable Boolean field, boolean asks) {
-        TimeNetworkSpec spec = Networks.edit(voters(4, interval), tree -> tree.withObject("/chain").put("network", network));
+    @CsvSource({
+        "Testnet, 10m, 5, , true",
+        "Mainnet, 10m, 5, , true",
+        "Testnet, 10m, 5, false, false",
+        "Testnet, 10m, 4, true, false",
+        "Testnet, 11s, 5, , true",
+        "Testnet, 10s, 5, true, false"
+    })
+    void theRuleSetTheIntervalAndOneFieldDecide(
+            String network, String interval, int rules, @Nullable Boolean field, boolean asks) {
+        TimeNetworkSpec spec =
+                Networks.edit(voters(4, interval), tree -> tree.withObject("/chain").put("network", network));
         ObservedRollout rollout = new ObservedRollout(field == null ? spec : early(spec, field));
         rollout.network.follow(rules);
 
-        assertThat(requestsDuring(rollout, () -> assertThat(rollout.upgrade(Behaviour.GOOD).toEnd()).isEqualTo(RolloutStep.COMPLETE)) > 0).isEqualTo(asks);
+        assertThat(
+                        requestsDuring(
+                                        rollout,
+                                        () ->
+                                                assertThat(rollout.upgrade(Behaviour.GOOD).toEnd())
+                                                        .isEqualTo(RolloutStep.COMPLETE))
+                                > 0)
+                .isEqualTo(asks);
         assertThat(requestsDuring(rollout, () -> rollout.run(Duration.ofMinutes(1)))).as("afterwards").isZero();
     }
 
@@ -90,7 +106,9 @@ class BlockRequestsTest {
 
     @Test
     void aMainnetSoaksAfterItsFirstWaveButNotOnTheWayBack() {
-        ObservedRollout rollout = new ObservedRollout(Networks.edit(voters(4, "10m"), tree -> tree.withObject("/chain").put("network", "Mainnet")));
+        ObservedRollout rollout =
+                new ObservedRollout(
+                        Networks.edit(voters(4, "10m"), tree -> tree.withObject("/chain").put("network", "Mainnet")));
         String before = rollout.scenario.spec().image();
 
         assertThat(rollout.upgrade(Behaviour.GOOD).run(Duration.ofMinutes(5)).changed()).hasSize(1);
@@ -98,12 +116,17 @@ class BlockRequestsTest {
         rollout.scenario.upgrade(before, Behaviour.GOOD);
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
-        assertThat(rollout.scenario.eventMessages(EventReason.ROLLOUT_HELD)).singleElement().asString().contains("firstWaveSoak");
+        assertThat(rollout.scenario.eventMessages(EventReason.ROLLOUT_HELD))
+                .singleElement()
+                .asString()
+                .contains("firstWaveSoak");
     }
 
     @Test
     void aNewVoterNeedsNoSlotEvenAfterAReboot() {
-        ObservedRollout rollout = new ObservedRollout(Networks.edit(voters(4, "10m"), tree -> tree.withObject("/chain").put("admission", "Free")));
+        ObservedRollout rollout =
+                new ObservedRollout(
+                        Networks.edit(voters(4, "10m"), tree -> tree.withObject("/chain").put("admission", "Free")));
         rollout.network.admitMasternodes();
         rollout.network.seats.byMotion = true;
         rollout.network.names().forEach(rollout.network::start);
@@ -120,12 +143,16 @@ class BlockRequestsTest {
         rollout.network.keepBusy(true);
         rollout.run(Duration.ofSeconds(20)).network.nodes().forEach(node -> node.proposes = false);
 
-        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(3)).scenario, "BlocksAdvancing").getReason()).isEqualTo("BlocksStopped");
+        assertThat(FailureTest.condition(rollout.run(Duration.ofMinutes(3)).scenario, "BlocksAdvancing").getReason())
+                .isEqualTo("BlocksStopped");
     }
 
     private static long requestsDuring(ObservedRollout rollout, Runnable time) {
         int before = rollout.scenario.operator.actions().size();
         time.run();
-        return rollout.scenario.operator.actions().stream().skip(before).filter(Action.RequestBlock.class::isInstance).count();
+        return rollout.scenario.operator.actions().stream()
+                .skip(before)
+                .filter(Action.RequestBlock.class::isInstance)
+                .count();
     }
 }

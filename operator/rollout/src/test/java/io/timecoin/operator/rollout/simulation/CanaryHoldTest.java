@@ -1,6 +1,5 @@
 package io.timecoin.operator.rollout.simulation;
 
-import io.timecoin.operator.rollout.gates.GateName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -9,6 +8,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.forecast.ChangePlan;
 import io.timecoin.operator.rollout.forecast.Forecast;
+import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
@@ -33,7 +33,10 @@ class CanaryHoldTest {
 
         assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
         assertThat(upgraded(scenario)).containsExactly("free-0");
-        assertThat(scenario.rollout().gates()).extracting(GateStatus::name).hasSize(GateName.values().length).contains("blocks");
+        assertThat(scenario.rollout().gates())
+                .extracting(GateStatus::name)
+                .hasSize(GateName.values().length)
+                .contains("blocks");
         assertThat(FailureTest.condition(scenario, "Reconciling").getReason()).isEqualTo("AwaitingPromotion");
 
         promote(scenario).runUntil(RolloutStep.COMPLETE);

@@ -1,6 +1,5 @@
 package io.timecoin.operator.rollout.simulation;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A halt lets a change reach every voter at once, so that all of them are unproven for whatever follows. */
@@ -112,9 +112,14 @@ class ChangeAfterHaltTest {
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 4"})
     void votersThatCannotRunGetTheChangeFirstAndTheOthersOnlyIfTheQuorumStaysLost(boolean isCured, int changed) {
-        ObservedRollout rollout = new ObservedRollout(Networks.withRollout(ObservedRollout.voters(4, "10m"), tree -> tree.put("canary", 1).put("promotion", "Manual")));
+        ObservedRollout rollout =
+                new ObservedRollout(
+                        Networks.withRollout(
+                                ObservedRollout.voters(4, "10m"),
+                                tree -> tree.put("canary", 1).put("promotion", "Manual")));
         String stable = rollout.scenario.revision();
-        List.of("gold-2", "gold-3").forEach(name -> rollout.network.crashOn(name, revision -> !isCured || revision.equals(stable)));
+        List.of("gold-2", "gold-3")
+                .forEach(name -> rollout.network.crashOn(name, revision -> !isCured || revision.equals(stable)));
 
         assertThat(rollout.upgrade(Behaviour.GOOD).run(Duration.ofSeconds(55)).changed()).isEmpty();
         assertThat(rollout.run(Duration.ofMinutes(2)).changed()).containsExactly("gold-2", "gold-3");

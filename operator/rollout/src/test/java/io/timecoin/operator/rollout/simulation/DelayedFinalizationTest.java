@@ -1,7 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
-import static java.util.Objects.requireNonNull;
 import static io.timecoin.operator.rollout.simulation.AheadOfScheduleTest.beforeSlot;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * An upgrade is finalized after its probation. What happens meanwhile must not
- * cancel that, or the nodes would never agree to the release's rule set. All times are virtual.
+ * An upgrade is finalized after its probation. What happens meanwhile must not cancel that, or the nodes would never
+ * agree to the release's rule set. All times are virtual.
  */
 @Tag("slow")
 class DelayedFinalizationTest {
@@ -29,7 +29,8 @@ class DelayedFinalizationTest {
     @Test
     void aMasternodeThatIsAwayAtTheEndOfTheProbationIsFinalizedWhenItIsBack() {
         rollout.network.breakHost("gold-3", true);
-        rollout.until(() -> requireNonNull(rollout.scenario.status().stable()).fallback().isEmpty()).run(Duration.ofMinutes(1));
+        rollout.until(() -> requireNonNull(rollout.scenario.status().stable()).fallback().isEmpty())
+                .run(Duration.ofMinutes(1));
         assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(1)))).as("while it is away").isEmpty();
 
         rollout.network.breakHost("gold-3", false);
@@ -83,7 +84,6 @@ class DelayedFinalizationTest {
         assertThat(rollout.scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.scenario.rollout().wave()).isZero();
         rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
-        
     }
 
     @Test

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class EarlierOperatorTest {
     @Test
     void aWaveThatItHasPassedIsProof() {
- ObservedRollout rollout = new ObservedRollout(ObservedRollout.early(voters(4, "10m"), false)).upgrade(Behaviour.GOOD);
+        ObservedRollout rollout =
+                new ObservedRollout(ObservedRollout.early(voters(4, "10m"), false)).upgrade(Behaviour.GOOD);
         long height = rollout.untilChanged(2).network.height();
 
         storeAsEarlierOperator(rollout, status -> status);

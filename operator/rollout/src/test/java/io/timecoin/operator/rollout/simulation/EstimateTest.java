@@ -112,7 +112,7 @@ class EstimateTest {
     @Test
     void aFirstStartWaitsForTheBlocksAfterItsGenesis() {
         Scenario scenario = Scenario.fresh(ObservedRollout.early(voters(4, "10m"), false));
- String genesis = scenario.network.now().toString();
+        String genesis = scenario.network.now().toString();
         scenario.edit(tree -> tree.withObject("/chain").put("genesisTime", genesis));
 
         Duration expected = estimate(scenario).time();

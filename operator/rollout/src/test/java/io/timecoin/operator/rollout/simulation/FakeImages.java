@@ -1,7 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
-import java.time.Duration;
 import io.timecoin.operator.rollout.network.Revision;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,8 @@
 package io.timecoin.operator.rollout.simulation;
 
-import java.util.stream.IntStream;
-import io.timecoin.node.chain.Schedule;
 import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.status.DiskSpace;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.VoterAbstention;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -51,10 +51,10 @@ public final class FakeNetwork {
     private boolean admits;
     private boolean isMainnet;
     private int ruleSet = NEWEST_RULE_SET;
- private boolean isBusy;
- private long slots;
- private int extrasSinceSlot;
- private final List<Long> slotAtHeight = new ArrayList<>(List.of(0L));
+    private boolean isBusy;
+    private long slots;
+    private int extrasSinceSlot;
+    private final List<Long> slotAtHeight = new ArrayList<>(List.of(0L));
     private boolean asks;
     private long withoutQuorum;
     private Instant now;
@@ -227,7 +227,11 @@ public final class FakeNetwork {
     /** Asks a voter for an extra block. It refuses as a node does, and forgets it at a restart. */
     public void requestBlock(String name, long wanted) {
         FakeNode node = node(name);
-        if (hasExtraBlocks() && node.isSynced(now) && isMember(name) && !node.refusesBlockRequests && wanted == height + 1) {
+        if (hasExtraBlocks()
+                && node.isSynced(now)
+                && isMember(name)
+                && !node.refusesBlockRequests
+                && wanted == height + 1) {
             node.openedHeight = wanted;
         }
     }
@@ -270,7 +274,8 @@ public final class FakeNetwork {
                 && (isBusy
                         || (!changes.isEmpty() && !seats.stalled)
                         || seats.next(members, this::isAtHead).isPresent()
-                        || voters().stream().anyMatch(voter -> voter.openedHeight == height + 1 || voter.lostDisk.isPresent()));
+                        || voters().stream()
+                                .anyMatch(voter -> voter.openedHeight == height + 1 || voter.lostDisk.isPresent()));
     }
 
     /** With extra blocks, a standby sends heartbeats only after a block that has come since its start. */
@@ -610,7 +615,8 @@ public final class FakeNetwork {
     private void decideBlocks() {
         for (int i = 0; i < CATCH_UP_BLOCKS; i++) {
             boolean isExtra = now.plus(clockError).isBefore(nextSlot().plus(COMMIT));
-            if ((isExtra && (now.isBefore(decidedAt.plus(Schedule.EXTRA_BLOCK_GAP)) || !wantsExtraBlock())) || !canDecide()) {
+            if ((isExtra && (now.isBefore(decidedAt.plus(Schedule.EXTRA_BLOCK_GAP)) || !wantsExtraBlock()))
+                    || !canDecide()) {
                 return;
             }
             decide(isExtra);
@@ -717,7 +723,18 @@ public final class FakeNetwork {
     }
 
     private Masternode masternode(FakeNode node) {
-        return new FakeObserver(nodes.values(), members, seats, quorum().votes(), genesis, interval, now, isMainnet, ruleSet, slotAtHeight, this::isAtHead)
+        return new FakeObserver(
+                        nodes.values(),
+                        members,
+                        seats,
+                        quorum().votes(),
+                        genesis,
+                        interval,
+                        now,
+                        isMainnet,
+                        ruleSet,
+                        slotAtHeight,
+                        this::isAtHead)
                 .masternode(node);
     }
 }

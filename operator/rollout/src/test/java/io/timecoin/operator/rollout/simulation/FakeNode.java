@@ -31,7 +31,7 @@ final class FakeNode {
     String running = "";
     String version = "";
     String commit = "";
- Optional<String> digest = Optional.empty();
+    Optional<String> digest = Optional.empty();
     Behaviour behaviour = Behaviour.GOOD;
     Instant startedAt = Instant.EPOCH;
     Instant upAt = Instant.MAX;

@@ -1,8 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
-import java.util.function.Predicate;
-import io.timecoin.node.chain.Schedule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
 import io.timecoin.node.status.StartStep;
@@ -18,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A snapshot of a {@link FakeNetwork}: what a platform observes of its nodes, and the status that they report.
@@ -32,9 +32,12 @@ record FakeObserver(
         Instant genesis,
         Duration interval,
         Instant now,
-        boolean isMainnet, int ruleSet, List<Long> slotAtHeight, Predicate<String> isAtHead) {
+        boolean isMainnet,
+        int ruleSet,
+        List<Long> slotAtHeight,
+        Predicate<String> isAtHead) {
     private static final List<RecordComponent> COMPONENTS = List.of(NodeStatus.class.getRecordComponents());
-private static final int BLOCKS_PER_HEARTBEAT = 5;
+    private static final int BLOCKS_PER_HEARTBEAT = 5;
     private static final long MIN_HEARTBEAT_MILLIS = 5_000;
     private static final long MAX_HEARTBEAT_MILLIS = 60_000;
     private static final Duration ACTIVE_FOR = Duration.ofMinutes(3);
@@ -43,7 +46,9 @@ private static final int BLOCKS_PER_HEARTBEAT = 5;
         Optional<Instance> instance =
                 node.stopped
                         ? Optional.empty()
-                        : Optional.of(new Instance(node.instance(), node.running, node.startedAt, node.restarts, node.digest));
+                        : Optional.of(
+                                new Instance(
+                                        node.instance(), node.running, node.startedAt, node.restarts, node.digest));
         return new Masternode(
                 node.ownName(),
                 node.pool,
@@ -72,7 +77,8 @@ private static final int BLOCKS_PER_HEARTBEAT = 5;
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
         }
-        NodeStatus status = withLostDisk(withRules(withCommit(status(node), node.commit), node.rules.or(this::chainRules)), node);
+        NodeStatus status =
+                withLostDisk(withRules(withCommit(status(node), node.commit), node.rules.or(this::chainRules)), node);
         return new Health.Answered(node.disk.map(status::withDisk).orElse(status), now, node.instance());
     }
 
@@ -89,7 +95,8 @@ private static final int BLOCKS_PER_HEARTBEAT = 5;
 
     /** A chain without extra blocks reports no rules, like the first release. */
     private Optional<NodeStatus.Rules> chainRules() {
-        return Optional.of(new NodeStatus.Rules(ruleSet, ruleSet, List.of())).filter(_ -> Schedule.hasExtraBlocks(ruleSet, interval));
+        return Optional.of(new NodeStatus.Rules(ruleSet, ruleSet, List.of()))
+                .filter(_ -> Schedule.hasExtraBlocks(ruleSet, interval));
     }
 
     /** It copies the record, because a detour through JSON for each poll would take most of a story's time. */
@@ -101,9 +108,14 @@ private static final int BLOCKS_PER_HEARTBEAT = 5;
             Object[] values = new Object[COMPONENTS.size()];
             for (int i = 0; i < values.length; i++) {
                 RecordComponent component = COMPONENTS.get(i);
-                values[i] = component.getType() == NodeStatus.Rules.class ? rules.get() : component.getAccessor().invoke(status);
+                values[i] =
+                        component.getType() == NodeStatus.Rules.class
+                                ? rules.get()
+                                : component.getAccessor().invoke(status);
             }
-            return NodeStatus.class.getConstructor(COMPONENTS.stream().map(RecordComponent::getType).toArray(Class<?>[]::new)).newInstance(values);
+            return NodeStatus.class
+                    .getConstructor(COMPONENTS.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
+                    .newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("a record has a canonical constructor", e);
         }
@@ -131,8 +143,7 @@ private static final int BLOCKS_PER_HEARTBEAT = 5;
                                 ? List.of(new NodeStatus.WaitingToStop(node.nodeId, node.ownName(), now, 1))
                                 : List.of())
                 .withStartedAt(node.upAt)
-                .withSeats(seats(node))
-                ;
+                .withSeats(seats(node));
     }
 
     private NodeStatus.Payments payments(FakeNode node) {
@@ -206,7 +217,10 @@ private static final int BLOCKS_PER_HEARTBEAT = 5;
                 foreign ? "genesis-main" : "genesis",
                 node.height,
                 "block-" + node.height,
-                Optional.of(genesis.plus(interval.multipliedBy(slotAtHeight.get((int) Math.min(node.height, slotAtHeight.size() - 1))))),
+                Optional.of(
+                        genesis.plus(
+                                interval.multipliedBy(
+                                        slotAtHeight.get((int) Math.min(node.height, slotAtHeight.size() - 1))))),
                 node.missedSlots,
                 recent);
     }
@@ -229,7 +243,8 @@ private static final int BLOCKS_PER_HEARTBEAT = 5;
                 other.nodeId,
                 other.ownName(),
                 heartbeat.filter(last -> !last.plus(ACTIVE_FOR).isBefore(now)).isPresent(),
-                seen(self, other), other.lastLed > self.heightAtStart ? other.lastLed : 0,
+                seen(self, other),
+                other.lastLed > self.heightAtStart ? other.lastLed : 0,
                 heartbeat,
                 other.payments.lastVote().filter(self.upAt::isBefore),
                 Optional.empty());

@@ -50,7 +50,9 @@ final class FakeSeats {
     Optional<String> next(Set<String> voters, Predicate<String> isAtHead) {
         return standbys.stream()
                 .filter(name -> !stalled && !unseated.contains(name) && isAtHead.test(name))
-                .filter(name -> voters.stream().filter(voter -> endorses(voter, name)).count() >= new Quorum(voters.size()).votes())
+                .filter(name ->
+                        voters.stream().filter(voter -> endorses(voter, name)).count()
+                                >= new Quorum(voters.size()).votes())
                 .findFirst();
     }
 

@@ -1,11 +1,11 @@
 package io.timecoin.operator.rollout.simulation;
 
-import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import static io.timecoin.operator.rollout.simulation.ObservedRollout.voters;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.gates.FirstBlock;
@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FirstBlockTest {
     @Test
     void theFirstWaveWaitsForABlockAndSaysWhenItIsDue() {
-        ObservedRollout rollout =
-                onSchedule(voters(4, "10m")).upgrade(Behaviour.GOOD);
+        ObservedRollout rollout = onSchedule(voters(4, "10m")).upgrade(Behaviour.GOOD);
 
         rollout.run(Duration.ofMinutes(5));
 

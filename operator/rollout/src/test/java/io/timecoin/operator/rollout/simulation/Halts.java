@@ -28,7 +28,7 @@ final class Halts {
     private boolean hasRestartedAny;
     private boolean beganHalted;
     private boolean wasHalted;
- private boolean endedHalted;
+    private boolean endedHalted;
 
     Halts(FakeNetwork network) {
         this.network = network;
@@ -81,7 +81,7 @@ final class Halts {
 
     /** Notes that a rollout has ended, so that the next one must earn its own exemption. */
     void end() {
- endedHalted = wasHalted;
+        endedHalted = wasHalted;
         hasRestartedAny = false;
         beganHalted = false;
         wasHalted = false;

@@ -1,9 +1,9 @@
 package io.timecoin.operator.rollout.simulation;
 
-import java.time.Instant;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.simulation.FakeRevisions.Template;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +18,10 @@ final class Ledger {
     private final FakeNetwork network;
     private TimeNetworkSpec stable;
     private String stableId;
- private TimeNetworkSpec fallback;
- private boolean isNewImage;
- private Instant completedAt = Instant.EPOCH;
- private long slotsAtCompletion;
+    private TimeNetworkSpec fallback;
+    private boolean isNewImage;
+    private Instant completedAt = Instant.EPOCH;
+    private long slotsAtCompletion;
     private final Set<String> completedImages = new HashSet<>();
 
     /** The masternodes that were restarted since the network was last at rest. */
@@ -33,7 +33,7 @@ final class Ledger {
     Ledger(Scenario scenario) {
         this.scenario = scenario;
         network = scenario.network;
- fallback = scenario.spec();
+        fallback = scenario.spec();
         stable = scenario.spec();
         stableId = Revision.of(stable).id();
         completedImages.add(stable.image());
@@ -41,7 +41,9 @@ final class Ledger {
 
     /** Whether a new image completed in waves less than ten minutes ago, or no block has come on schedule since. */
     boolean isOnProbation() {
-        return isNewImage && (network.now().isBefore(completedAt.plusSeconds(595)) || network.scheduledBlocks() == slotsAtCompletion);
+        return isNewImage
+                && (network.now().isBefore(completedAt.plusSeconds(595))
+                        || network.scheduledBlocks() == slotsAtCompletion);
     }
 
     /** Notes that the change which completed last has failed after all. */

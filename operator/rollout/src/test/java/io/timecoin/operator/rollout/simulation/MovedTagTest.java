@@ -1,15 +1,17 @@
 package io.timecoin.operator.rollout.simulation;
 
-import io.timecoin.operator.rollout.reconcile.Action;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.crds.v1alpha1.status.BuildStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.reconcile.Action;
 import java.time.Duration;
 import java.util.List;
-import io.timecoin.operator.rollout.Networks;
 import java.util.Optional;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.util.Objects.requireNonNull;
+
 /** A masternode that returns with another build under the stable tag goes back to the digest that ran. */
 class MovedTagTest {
     private final Scenario scenario = Scenario.running(Networks.gold(4));
@@ -29,7 +31,10 @@ class MovedTagTest {
     }
 
     private List<String> replaced() {
-        return scenario.reconcile().actions().stream().filter(Action.DeleteStuck.class::isInstance).map(Action::masternode).toList();
+        return scenario.reconcile().actions().stream()
+                .filter(Action.DeleteStuck.class::isInstance)
+                .map(Action::masternode)
+                .toList();
     }
 
     @Test

@@ -102,10 +102,9 @@ final class OutcomeRules {
                 if (event.message().contains("failed on probation")) {
                     onlyAFaultEndsAProbation(event);
                     ledger.reopened();
- downtime.reopened();
+                    downtime.reopened();
                     isAtRest = false;
-                } else 
-                if (!isBad()) {
+                } else if (!isBad()) {
                     onlyRealTroubleFailsAGoodRevision(event);
                 }
                 noLostHostIsBlamed(event.message());
@@ -150,8 +149,10 @@ final class OutcomeRules {
     }
 
     private void onlyAFaultEndsAProbation(RolloutEvent failure) {
-        assertThat(network.nodes()).withFailMessage("a probation fails without a fault: %s", failure.message())
-                .anyMatch(node -> node.behaviour != Behaviour.GOOD || node.hasCrashed || node.restarts > 2 || !node.proposes);
+        assertThat(network.nodes())
+                .withFailMessage("a probation fails without a fault: %s", failure.message())
+                .anyMatch(node ->
+                        node.behaviour != Behaviour.GOOD || node.hasCrashed || node.restarts > 2 || !node.proposes);
     }
 
     private void noLostHostIsBlamed(String failure) {

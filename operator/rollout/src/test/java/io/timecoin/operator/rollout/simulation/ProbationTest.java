@@ -1,17 +1,19 @@
 package io.timecoin.operator.rollout.simulation;
 
-import io.timecoin.operator.rollout.reconcile.Action;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import io.timecoin.operator.rollout.reconcile.EventReason;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.timecoin.operator.rollout.network.Revision;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** A fault that begins soon after a rollout has completed still rolls its change back. All times are virtual. */
 @Tag("slow")
 class ProbationTest {
@@ -20,11 +22,19 @@ class ProbationTest {
 
     private void complete() {
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
-        assertThat(FailureTest.condition(rollout.scenario, "RolloutComplete").getMessage()).contains("on probation until");
+        assertThat(FailureTest.condition(rollout.scenario, "RolloutComplete").getMessage())
+                .contains("on probation until");
     }
 
     @ParameterizedTest
-    @CsvSource({"CRASHES, 180", "CRASHES, 540", "HANGS, 180", "NEVER_APPROVES, 180", "NEVER_SIGNS, 180", "NEVER_APPROVES, 600"})
+    @CsvSource({
+        "CRASHES, 180",
+        "CRASHES, 540",
+        "HANGS, 180",
+        "NEVER_APPROVES, 180",
+        "NEVER_SIGNS, 180",
+        "NEVER_APPROVES, 600"
+    })
     void aLateFaultIsRolledBackAndNeverFinalized(Behaviour fault, int seconds) {
         rollout.upgrade(Behaviour.GOOD);
         network.failAfter(Revision.of(rollout.scenario.spec()), Duration.ofSeconds(seconds), fault);
@@ -34,10 +44,16 @@ class ProbationTest {
         rollout.until(() -> rollout.scenario.rollout().step() == RolloutStep.ROLLED_BACK);
 
         assertThat(rollout.changed()).isEmpty();
-        assertThat(rollout.scenario.operator.actions().stream().skip(before)).noneMatch(Action.FinalizeUpgrade.class::isInstance);
-        assertThat(rollout.scenario.eventMessages(EventReason.ROLLOUT_FAILED)).singleElement().asString().contains("failed on probation");
-        assertThat(rollout.scenario.status().history()).filteredOn(ended -> ended.image().equals(ObservedRollout.NEXT))
-                .extracting(RolloutRecord::outcome).containsExactly(RolloutOutcome.ROLLED_BACK);
+        assertThat(rollout.scenario.operator.actions().stream().skip(before))
+                .noneMatch(Action.FinalizeUpgrade.class::isInstance);
+        assertThat(rollout.scenario.eventMessages(EventReason.ROLLOUT_FAILED))
+                .singleElement()
+                .asString()
+                .contains("failed on probation");
+        assertThat(rollout.scenario.status().history())
+                .filteredOn(ended -> ended.image().equals(ObservedRollout.NEXT))
+                .extracting(RolloutRecord::outcome)
+                .containsExactly(RolloutOutcome.ROLLED_BACK);
     }
 
     @Test

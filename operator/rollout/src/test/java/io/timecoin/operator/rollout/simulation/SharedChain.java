@@ -105,7 +105,7 @@ final class SharedChain {
     List<RolloutStep> toEnd() {
         step();
         until(() -> rollouts().allMatch(rollout -> rollout.completedAt() != null));
-        
+
         return rollouts().map(RolloutStatus::step).toList();
     }
 

@@ -37,7 +37,7 @@ final class Story {
     /** Their dice are their own, so that a seed tells the same story without them. */
     private final Optional<Perils> perils;
 
- private final Optional<Aftermath> aftermath;
+    private final Optional<Aftermath> aftermath;
 
     private Story(long seed, boolean hasPerils) {
         dice = new Dice(seed);
@@ -53,7 +53,7 @@ final class Story {
         caretaker = new Caretaker(world, owner, mishaps);
         isCalm = dice.oneIn(5);
         perils = hasPerils && !isLarge ? Optional.of(new Perils(ofPerils, world, owner, caretaker)) : Optional.empty();
- aftermath = perils.map(known -> new Aftermath(new Dice(seed ^ Long.MIN_VALUE), world, owner, known));
+        aftermath = perils.map(known -> new Aftermath(new Dice(seed ^ Long.MIN_VALUE), world, owner, known));
     }
 
     /** Runs the story of a seed, and returns its transcript. A violated property has that in its message. */
@@ -85,10 +85,10 @@ final class Story {
         }
         for (int i = 0; i < EPISODES && !world.hasStableFault(); i++) {
             episode();
- }
- caretaker.followTheConditions();
- aftermath.ifPresent(Aftermath::episode);
- }
+        }
+        caretaker.followTheConditions();
+        aftermath.ifPresent(Aftermath::episode);
+    }
 
     private void episode() {
         if (dice.oneIn(8)) {

@@ -34,8 +34,6 @@ class WaveListTest {
     /** Far more reconciles than any of these rollouts takes. */
     private static final int MAX_RECONCILES = 1_000;
 
-    
-
     @ParameterizedTest
     @ValueSource(ints = {4, 7, 22})
     void everyListOfARolloutHasItsRealWaves(int masternodes) {
@@ -108,7 +106,7 @@ class WaveListTest {
         runUntil(scenario, rollout -> rollout.wave() == 2);
 
         scenario.operator.replaceRollout(scenario.rollout().toBuilder().waveList(List.of()).build());
- scenario.reconcile();
+        scenario.reconcile();
 
         assertThat(list(scenario).waves()).startsWith(wave(1, PASSED), wave(2, CURRENT, "bronze-0"));
     }

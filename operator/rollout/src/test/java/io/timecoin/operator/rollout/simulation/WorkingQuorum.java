@@ -86,6 +86,8 @@ final class WorkingQuorum {
                             NEVER_APPROVES ->
                             false;
                 };
-        return !node.isAiling && node.lateFault.isEmpty() && (!works || node.abstains || node.imageMissing || node.unschedulable);
+        return !node.isAiling
+                && node.lateFault.isEmpty()
+                && (!works || node.abstains || node.imageMissing || node.unschedulable);
     }
 }

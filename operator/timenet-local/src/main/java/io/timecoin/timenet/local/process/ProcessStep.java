@@ -20,7 +20,9 @@ public sealed interface ProcessStep {
     /** The maximum delay before a crashed process is restarted. */
     Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-    /** The uptime after which the count of consecutive crashes is reset. It is that of Kubernetes, and of a probation. */
+    /**
+     * The uptime after which the count of consecutive crashes is reset. It is that of Kubernetes, and of a probation.
+     */
     Duration BACKOFF_RESET = Duration.ofMinutes(10);
 
     /**

@@ -109,7 +109,8 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
     public boolean isGenesisToBeRewritten(TimeNetwork wanted) {
         ChainSpec chain = wanted.getSpec().chain();
         Optional<Genesis> genesis = StateFiles.readText(network.genesis()).map(Genesis::parse);
-        if (genesis.filter(known -> FirstRuleSet.isToBeCorrected(wanted.getSpec(), network.status(), known)).isPresent()) {
+        if (genesis.filter(known -> FirstRuleSet.isToBeCorrected(wanted.getSpec(), network.status(), known))
+                .isPresent()) {
             return true;
         }
         Optional<String> contradiction = genesis.flatMap(known -> ChainSettings.contradiction(chain, known));

@@ -1,9 +1,9 @@
 package io.timecoin.timenet.local.state;
 
-import io.timecoin.node.settings.LostList;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.node.settings.LostList;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.EndorsementList;

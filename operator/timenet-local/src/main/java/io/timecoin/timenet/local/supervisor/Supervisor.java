@@ -1,6 +1,5 @@
 package io.timecoin.timenet.local.supervisor;
 
-import io.timecoin.operator.rollout.network.LostVoter;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -10,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
@@ -137,7 +137,7 @@ public final class Supervisor {
             driver.persistEndorsements(desired, observed);
             NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
             NodeFiles.writeForgotten(network, desired.getSpec());
- NodeFiles.writeLost(network, LostVoter.ids(desired.getSpec(), previous));
+            NodeFiles.writeLost(network, LostVoter.ids(desired.getSpec(), previous));
             NodeFiles.writeLogLevel(network, desired.getSpec());
             Decision decision =
                     Rollout.decide(JoinedGenesis.resolve(network, desired), observed, previous, clock.instant());
