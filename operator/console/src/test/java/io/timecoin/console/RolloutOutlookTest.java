@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.PlannedWave;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
@@ -83,6 +84,8 @@ class RolloutOutlookTest {
 
     @Test
     void theWavesAreCountedAsTheyAreListed() throws IOException {
+        rollout.waveList(
+                Stream.of(1, 2, 3, 4).map(wave -> new PlannedWave(wave, List.of("gold-0" + (wave - 1)))).toList());
         rollout.upgrading(List.of("gold-01"));
 
         JsonNode page = page(Phase.ROLLING_OUT, "InProgress", "");

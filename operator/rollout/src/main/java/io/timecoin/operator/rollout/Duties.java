@@ -48,7 +48,7 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
         HibernatedNodes hibernated = HibernationPlanner.plan(context);
         PartialDecision step =
                 rollout.act(recreations(rollout))
-                        .act(BlockRequests.after(rollout, scaling))
+                        .act(BlockRequester.after(rollout, scaling))
                         .act(MovedTags.replacements(context))
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))

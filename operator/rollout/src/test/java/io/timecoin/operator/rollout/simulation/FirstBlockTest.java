@@ -101,6 +101,7 @@ class FirstBlockTest {
     @Test
     void soDoesThatOfPoolsWhichDifferOnlyInTheirTiers() {
         ObservedRollout rollout = BadChangeTest.fourPools("10m");
+        rollout.network.follow(4);
 
         rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
 

@@ -23,7 +23,7 @@ import java.util.List;
  * Requests an extra block whenever a rollout, a registration, a seat or a voter lacks one (rollout-reference.md, Extra
  * blocks). Each cause ends after a number of blocks, with a deadline, or when it is met, so an idle chain stays idle.
  */
-final class BlockRequests {
+final class BlockRequester {
     /** The votes for a block are polled a moment after it, and may make the next one unnecessary. */
     private static final Duration VOTE_TIME = Duration.ofSeconds(1);
 
@@ -33,7 +33,7 @@ final class BlockRequests {
     /** The golden ratio in 64 bits, which spreads evenly spaced times over the voters. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    private BlockRequests() {}
+    private BlockRequester() {}
 
     /**
      * Returns the request, if one is due. One voter relays it to all. Each reconcile picks one anew, so a voter that
