@@ -89,8 +89,8 @@ class ProcessStepTest {
     }
 
     @Test
-    void crashesAreForgottenAfterAMinute() {
-        assertThat(next(crashed(5), Duration.ofSeconds(60))).isEqualTo(new ProcessStep.Start(0));
+    void crashesAreForgottenAfterTenMinutes() {
+        assertThat(next(crashed(5), Duration.ofSeconds(600))).isEqualTo(new ProcessStep.Start(0));
     }
 
     @Test
