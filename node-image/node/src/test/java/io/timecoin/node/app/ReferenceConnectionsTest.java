@@ -118,9 +118,9 @@ class ReferenceConnectionsTest {
                 .allSatisfy(line -> assertThat(line.getBytes(StandardCharsets.UTF_8)).hasSizeBetween(1, SHORT_LINE));
     }
 
-    /** A reference node refuses a block from more than ten minutes ahead, so it must not be offered one unasked. */
+    /** A reference node knows no block between the slots, so it must not be offered one unasked. */
     @Test
-    void aReferenceNodeStaysConnectedWhileTheOwnerRunsTheChainAhead() throws Exception {
+    void aReferenceNodeStaysConnectedWhileExtraBlocksCome() throws Exception {
         start(TestNode.network(directory, 1, Duration.ofHours(1)));
         TestNode node = nodes.getFirst();
         ReferenceVoice voice = accept();
@@ -132,7 +132,7 @@ class ReferenceConnectionsTest {
             node.await("an open slot", () -> openSlot(node, height).statusCode() == 200);
             node.awaitHeight(height);
         }
-        assertThat(openSlot(node, 3).body()).contains("block 3 cannot come early", "more than 2 intervals away");
+        assertThat(node.call("getblock", 2).path("extra").asBoolean()).isTrue();
 
         heard.addAll(voice.hearAll());
         assertThat(kinds(heard)).isSubsetOf("Ping", "GetPeers", "PeersResponse");
