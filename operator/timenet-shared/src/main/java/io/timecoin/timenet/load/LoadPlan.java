@@ -25,9 +25,22 @@ public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) 
     /** The maximum number of keys; each owns many coins. */
     private static final int MAX_OWNERS = 200;
 
+    /** Above this rate, payments are sent in batches, as by any busy client: singly they cost a node much more. */
+    private static final int MAX_SINGLE_RATE = 200;
+
+    private static final int BATCHES_PER_SECOND = 25;
+
+    /** Half of what a node always lets its clients have in flight. */
+    private static final int MAX_BATCH = 32;
+
     /** Returns the total number of payments. */
     public int spends() {
         return Math.multiplyExact(rate, seconds);
+    }
+
+    /** Returns how many payments go to a node in one message. */
+    int batch() {
+        return rate <= MAX_SINGLE_RATE ? 1 : Math.min(MAX_BATCH, rate / BATCHES_PER_SECOND);
     }
 
     /** Returns how long after the last payment all must be final and in a block. */

@@ -156,12 +156,13 @@ public final class LoadRun implements AutoCloseable {
 
     private void submitAll(long start) throws InterruptedException {
         long nextLook = start + POLL_NANOS;
-        for (int i = 0; i < plan.spends(); i++) {
+        for (int first = 0; first < plan.spends(); first += plan.batch()) {
             if (stopRequested) {
-                terminal.printErr("stopped early, after %d of %d payments".formatted(i, plan.spends()));
+                terminal.printErr("stopped early, after %d of %d payments".formatted(first, plan.spends()));
                 return;
             }
-            long due = start + (long) ((double) i / plan.rate() * (double) NANOS_PER_SECOND);
+            int end = Math.min(first + plan.batch(), plan.spends());
+            long due = start + (long) ((double) (end - 1) / plan.rate() * (double) NANOS_PER_SECOND);
             for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
                 LockSupport.parkNanos(left);
             }
@@ -169,31 +170,47 @@ public final class LoadRun implements AutoCloseable {
                 nextLook = System.nanoTime() + POLL_NANOS;
                 resendOverdue();
             }
+            submit(takeCoins(end - first, due), first);
+        }
+    }
+
+    /** Returns this many coins, or as many as are ready in time. */
+    private List<LoadCoin> takeCoins(int count, long due) throws InterruptedException {
+        List<LoadCoin> coins = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
             LoadCoin coin = ready.poll(due + COIN_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (coin != null) {
-                submit(coin, i);
+                coins.add(coin);
             } else {
                 counts.refused("NO_COIN_READY");
             }
         }
+        return coins;
     }
 
-    private void submit(LoadCoin coin, int number) {
-        boolean contested = nodes.size() > 1 && isDoubleSpend(number);
-        int node = connectedFrom(number);
-        SentSpend sent = spend(coin, number, node);
-        if (!contested) {
-            spends.start(sent);
-            send(sent, links.get(node));
-            return;
-        }
-        counts.pairSent();
+    /** Sends one node the payments from this number on, and the next node their conflicting transactions. */
+    private void submit(List<LoadCoin> coins, int first) {
+        int node = connectedFrom(first / plan.batch());
         int other = (node + 1) % nodes.size();
-        SentSpend conflict = spend(coin, number + 1, other);
-        spends.start(sent.withConflict(conflict.txid()));
-        spends.start(conflict.withConflict(sent.txid()));
-        send(sent, links.get(node));
-        send(conflict, links.get(other));
+        List<SentSpend> payments = new ArrayList<>();
+        List<SentSpend> conflicts = new ArrayList<>();
+        for (LoadCoin coin : coins) {
+            int number = first + payments.size();
+            SentSpend sent = spend(coin, number, node);
+            if (nodes.size() > 1 && isDoubleSpend(number)) {
+                counts.pairSent();
+                SentSpend conflict = spend(coin, number + 1, other);
+                // It leads the batch, or its rival would always be first.
+                payments.addFirst(sent.withConflict(conflict.txid()));
+                conflicts.add(conflict.withConflict(sent.txid()));
+            } else {
+                payments.add(sent);
+            }
+        }
+        payments.forEach(spends::start);
+        conflicts.forEach(spends::start);
+        send(payments, links.get(node));
+        send(conflicts, links.get(other));
     }
 
     /** Returns the first connected node from this turn on, so that a restarting node does not stall the test. */
@@ -221,14 +238,13 @@ public final class LoadRun implements AutoCloseable {
         return new SentSpend(txid, transaction, made, now, node, Optional.empty(), now);
     }
 
-    private void send(SentSpend sent, NodeLink link) {
-        if (!sent.isResent()) {
-            counts.submitted();
-        }
-        Optional<CompletableFuture<Hash>> answer = link.send(sent);
-        if (answer.isPresent()) {
+    private void send(List<SentSpend> batch, NodeLink link) {
+        batch.stream().filter(sent -> !sent.isResent()).forEach(_ -> counts.submitted());
+        List<CompletableFuture<Hash>> answers = link.send(batch);
+        for (int i = 0; i < answers.size(); i++) {
+            SentSpend sent = batch.get(i);
             spends.restartTimer(sent.txid(), System.nanoTime() + RESPONSE_TIMEOUT_NANOS);
-            var _ = answer.get().whenComplete((_, failure) -> onResponse(sent, link, failure));
+            var _ = answers.get(i).whenComplete((_, failure) -> onResponse(sent, link, failure));
         }
     }
 
@@ -280,7 +296,7 @@ public final class LoadRun implements AutoCloseable {
                 onFinalized(sent.txid(), sent.node());
             } else {
                 NodeLink link = links.get(connectedFrom(sent.node() + ++turn));
-                send(sent, link);
+                send(List.of(sent), link);
                 link.pollFinality(sent.txid());
             }
         }

@@ -1,6 +1,7 @@
 package io.timecoin.timenet.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.timecoin.api.Call;
 import io.timecoin.api.Calls;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.Results;
@@ -42,9 +43,12 @@ final class NodeLink implements AutoCloseable {
         finality.accept(Hash.fromHex(notice.at("/event/txid").asText()));
     }
 
-    /** Sends a transaction; returns empty while disconnected. */
-    Optional<CompletableFuture<Hash>> send(SentSpend sent) {
-        return socket().map(open -> open.send(Calls.send(sent.transaction())));
+    /** Sends transactions in one message, and returns an answer for each; none while disconnected. */
+    List<CompletableFuture<Hash>> send(List<SentSpend> batch) {
+        List<Call<Hash>> calls = batch.stream().map(sent -> Calls.send(sent.transaction())).toList();
+        return socket().filter(_ -> !calls.isEmpty())
+                .map(open -> calls.size() == 1 ? List.of(open.send(calls.getFirst())) : open.sendAll(calls))
+                .orElse(List.of());
     }
 
     /**
