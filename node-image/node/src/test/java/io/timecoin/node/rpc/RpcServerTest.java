@@ -172,7 +172,7 @@ class RpcServerTest extends ServedNode {
         HttpResponse<String> answer = post("/open-slot", "{\"height\": 9}");
 
         assertThat(answer.statusCode()).isEqualTo(409);
-        assertThat(error(answer)).isEqualTo("block 9 cannot come early: the next block of this node is 8");
+        assertThat(error(answer)).isEqualTo("block 9 cannot come before its slot: the next block of this node is 8");
     }
 
     @ParameterizedTest

@@ -373,9 +373,10 @@ class SigningStateTest {
         }
     }
 
+    /** The chain may be two slots ahead of this clock. */
     private long heightDue() {
-        return Duration.between(chain.genesis().schedule().slot(0), Instant.now()).toSeconds()
-                / chain.genesis().blockIntervalSeconds();
+        Duration age = Duration.between(chain.genesis().schedule().slot(0), Instant.now());
+        return age.toSeconds() / chain.genesis().blockIntervalSeconds() + 2;
     }
 
     private long approvesFrom() {
