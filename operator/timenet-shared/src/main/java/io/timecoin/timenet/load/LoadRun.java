@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -290,15 +291,20 @@ public final class LoadRun implements AutoCloseable {
             }
         }
         long now = System.nanoTime();
-        int turn = 0;
+        List<SentSpend> overdue = new ArrayList<>();
         for (SentSpend sent : spends.overdue(now - RESEND_NANOS, now - FROZEN_NANOS, now)) {
             if (spends.isFinalElsewhere(sent.txid())) {
                 onFinalized(sent.txid(), sent.node());
             } else {
-                NodeLink link = links.get(connectedFrom(sent.node() + ++turn));
-                send(List.of(sent), link);
-                link.pollFinality(sent.txid());
+                overdue.add(sent);
             }
+        }
+        // After a pause, thousands of single messages would keep this thread from paying.
+        int turn = 0;
+        for (List<SentSpend> batch : overdue.stream().gather(Gatherers.windowFixed(plan.batch())).toList()) {
+            NodeLink link = links.get(connectedFrom(batch.getFirst().node() + ++turn));
+            send(batch, link);
+            link.pollFinality(batch.stream().map(SentSpend::txid).toList());
         }
     }
 

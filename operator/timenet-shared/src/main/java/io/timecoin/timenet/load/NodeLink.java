@@ -45,26 +45,32 @@ final class NodeLink implements AutoCloseable {
 
     /** Sends transactions in one message, and returns an answer for each; none while disconnected. */
     List<CompletableFuture<Hash>> send(List<SentSpend> batch) {
-        List<Call<Hash>> calls = batch.stream().map(sent -> Calls.send(sent.transaction())).toList();
-        return socket().filter(_ -> !calls.isEmpty())
-                .map(open -> calls.size() == 1 ? List.of(open.send(calls.getFirst())) : open.sendAll(calls))
-                .orElse(List.of());
+        return call(batch.stream().map(sent -> Calls.send(sent.transaction())).toList());
     }
 
     /**
-     * Reports the finality of a transaction whose notice was missed while the connection was down. A failure needs no
+     * Reports the finality of transactions whose notices were missed while the connection was down. A failure needs no
      * handling: the transaction stays overdue, and is sent and asked for again.
      */
-    void pollFinality(Hash txid) {
-        socket().ifPresent(open -> {
+    void pollFinality(List<Hash> txids) {
+        List<CompletableFuture<Results.KnownTransaction>> answers =
+                call(txids.stream().map(Calls::transaction).toList());
+        for (int i = 0; i < answers.size(); i++) {
+            Hash txid = txids.get(i);
             var _ =
-                    open.send(Calls.transaction(txid))
+                    answers.get(i)
                             .thenAccept(known -> {
                                 if (known.state() != Results.KnownTransaction.State.PENDING) {
                                     finality.accept(txid);
                                 }
                             });
-        });
+        }
+    }
+
+    private <T> List<CompletableFuture<T>> call(List<Call<T>> calls) {
+        return socket().filter(_ -> !calls.isEmpty())
+                .map(open -> calls.size() == 1 ? List.of(open.send(calls.getFirst())) : open.sendAll(calls))
+                .orElse(List.of());
     }
 
     boolean isConnected() {
