@@ -119,6 +119,7 @@ class IntervalQuotaTest extends ScriptedPayers {
         world.isShortOfDisk = true;
         pay(ordinary(QUOTA));
         assertThat(busy(ordinary())).contains(BusyCause.DISK);
+        assertThat(node.describeOverload().orElseThrow()).contains("its disk is almost full");
         List<Transaction> waiting = Stream.generate(() -> ordinary(QUOTA)).limit(2).toList();
         waiting.forEach(this::gossip);
         assertThat(approved()).isEmpty();
@@ -129,6 +130,7 @@ class IntervalQuotaTest extends ScriptedPayers {
         world.isShortOfDisk = false;
         tick(Duration.ofSeconds(2));
         assertThat(approved()).containsExactly(waiting.getLast().txid());
+        assertThat(node.describeOverload()).isEmpty();
         accept(ordinary());
     }
 

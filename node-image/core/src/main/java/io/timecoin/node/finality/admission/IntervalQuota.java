@@ -5,9 +5,11 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.step.Step;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.Optional;
 
 /**
  * Keeps extra blocks from making a flood cheaper or a full disk sooner (mempool.md, Quotas of an interval). Between two
@@ -98,6 +100,14 @@ public final class IntervalQuota {
     /** Whether any payment may be waiting for the next slot, here or at other voters. */
     boolean pausesAll() {
         return limitsAll() && (holdsBack || bytesWhileShort >= clientLimit());
+    }
+
+    /** Says that the disk's quota is used, as a sentence fragment about the node: no quorum can count on its claims. */
+    public Optional<String> describeShortage() {
+        return Optional.of(
+                        NodeStatus.Payments.BUSY
+                                + "its disk is almost full, so it claims no more until the next scheduled block")
+                .filter(_ -> pausesAll());
     }
 
     /** Returns whether payments have had to wait, and may have room now. The caller then offers them again. */

@@ -13,10 +13,11 @@ public enum BusyCause {
             "payments below 0.001 TIME per 1,000 bytes get the space that is left in the next block, and none is;"
                     + " try again after a block, and pay by size in future"),
     CHEAP_QUOTA(
-            "payments below 0.001 TIME per 1,000 bytes get 4 MB in each block interval, and those are taken;"
+            "payments below 0.001 TIME per 1,000 bytes get 4 MB in each block interval, and those are taken,"
+                    + " or the node has restarted in a busy interval and cannot tell;"
                     + " try again after the next scheduled block, and pay by size in future"),
     DISK(
-            "this masternode's disk is almost full, so it takes only 4 MB of payments in each block interval;"
+            "this masternode's disk is almost full, so it claims only 4 MB of payments in each block interval;"
                     + " try again after the next scheduled block, or ask another node"),
     DUST(
             "its coins are worth less than 0.001 TIME per 1,000 bytes, and too many such payments are undecided;"

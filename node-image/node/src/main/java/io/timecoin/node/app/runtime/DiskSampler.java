@@ -73,7 +73,7 @@ final class DiskSampler {
                     .addKeyValue("freeBytes", latest.freeBytes())
                     .log(
                             wasShort
-                                    ? "the disk is almost full: as a voter, this node takes only 4 MB of payments in each block interval"
+                                    ? "the disk is almost full: as a voter, this node claims only 4 MB of payments in each block interval, but still stores all that the others make final"
                                     : "the disk has room again");
             shortage.accept(wasShort);
         }
