@@ -1,5 +1,6 @@
 package io.timecoin.timenet.local;
 
+import io.timecoin.operator.platform.GenesisRehearsal;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
@@ -116,6 +117,9 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
         Optional<TimeNetwork> old = folder.desired();
         List<String> reasons = new ArrayList<>(unsupportedSettings(applied));
         old.ifPresent(known -> reasons.addAll(manifests.problemsOfChange(known, applied)));
+        if (old.isEmpty() && reasons.isEmpty()) {
+            GenesisRehearsal.refusal(applied, context.clock().instant()).ifPresent(reasons::add);
+        }
         TimeNetwork wanted =
                 old.filter(_ -> reasons.isEmpty())
                         .map(known -> preserveCommandChanges(manifests, folder, applied, known))

@@ -35,11 +35,6 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         return isPaidByGenesis() ? TestnetFunding.allocations(ensure().publicKey()) : List.of();
     }
 
-    /** Returns the amounts of {@link #allocations}, paid to a key that is thrown away. */
-    List<Genesis.Allocation> rehearsedAllocations() {
-        return isPaidByGenesis() ? TestnetFunding.allocations(MasternodeKey.generate().publicKey()) : List.of();
-    }
-
     /** Raises an incident if a new genesis would have to wait for the user's key. */
     void requireNamedKey() throws IncidentException {
         if (isPaidByGenesis() && isNamedBySpec()) {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.identity;
 
+import io.timecoin.operator.platform.GenesisRehearsal;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,7 +28,6 @@ import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.operator.platform.FirstRuleSet;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.KeyedMasternode;
-import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -126,13 +126,11 @@ public final class Identities {
         return all;
     }
 
-    /** Renders a genesis for keys that are thrown away, because a refused spec must leave no Secret behind. */
     private void rehearseGenesis() throws IncidentException {
-        List<KeyedMasternode> masternodes =
-                Masternodes.of(network.getSpec()).stream()
-                        .map(desired -> new KeyedMasternode(desired, MasternodeKey.generate().publicKey()))
-                        .toList();
-        render(masternodes, funding.rehearsedAllocations(), clock.instant());
+        Optional<String> refusal = GenesisRehearsal.refusal(network, clock.instant());
+        if (refusal.isPresent()) {
+            throw new IncidentException(ConditionReason.GENESIS_REFUSED, refusal.get());
+        }
     }
 
     /** Whether a genesis that this network wrote, and that its image refuses, is to get another rule set. */
