@@ -67,7 +67,7 @@ record StatusPublisher(TimeNetwork network, StatusWriter status, EventRecorder e
 
     /** Clears an earlier incident once a reconcile has completed. Returns false on a conflict. */
     boolean clearIncident(TimeNetworkStatus next) {
-        return !IncidentStatus.hasIncident(status.stored()) || status.store(next);
+        return !IncidentStatus.hasIncident(status.stored()) || status.store(withoutSecrets(next));
     }
 
     /** Publishes the progress of a restore from a backup. */

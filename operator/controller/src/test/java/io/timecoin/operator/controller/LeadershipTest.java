@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfig
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,6 +28,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +107,24 @@ class LeadershipTest {
         assertThat(deadline.due())
                 .isEqualTo(renewed.plus(election.getRenewDeadline()))
                 .isBefore(renewed.plus(election.getLeaseDuration()));
+    }
+
+    @Test
+    void aLeaderIsNotLiveOnceAReconcileIsLongOverdue() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        DueReconciles due = new DueReconciles(nanos::get);
+        TimeNetwork network = new TimeNetwork();
+        network.setMetadata(new ObjectMetaBuilder().withNamespace("team").withName("lost").withUid("1f1e").build());
+        due.follow(() -> Stream.of(network));
+        HealthCheck liveness = new OperatorBeans().reconciles(leadership, due);
+        acceptWrite();
+        timers.take();
+        assertThat(liveness.call().getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
+
+        nanos.set(DueReconciles.PATIENCE.plusSeconds(1).toNanos());
+
+        assertThat(liveness.call().getStatus()).isEqualTo(HealthCheckResponse.Status.DOWN);
+        assertThat(liveness.call().getData().orElseThrow()).containsEntry("overdueNetworks", "team/lost");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.timecoin.timenet.local;
 
-import io.timecoin.operator.platform.GenesisRehearsal;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
@@ -12,6 +11,7 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.GenesisRehearsal;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.timenet.local.process.ProcessStep;

@@ -1,5 +1,6 @@
 package io.timecoin.timenet.state;
 
+import io.timecoin.api.text.SecretMask;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.StateFiles;
@@ -8,6 +9,8 @@ import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.MaskedStatus;
+import io.timecoin.operator.platform.SpecSecrets;
 import io.timecoin.operator.platform.kubernetes.Timestamps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,9 +92,18 @@ public record NetworkFolder(Path path) {
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
-    /** Stores the status; only the supervisor may call this. */
+    /** Stores the status, without the secrets that it quotes from the spec; only the supervisor may call this. */
     public void setStatus(TimeNetworkStatus status) {
-        StateFiles.write(statusFile(), status);
+        StateFiles.write(statusFile(), MaskedStatus.of(status, secrets()));
+    }
+
+    private SecretMask secrets() {
+        try {
+            return desired().map(SpecSecrets::of).orElse(SecretMask.BY_FORM);
+        } catch (CommandException damaged) {
+            // The status must still be written, because it reports that damage.
+            return SecretMask.BY_FORM;
+        }
     }
 
     public Path statusFile() {
@@ -257,7 +269,7 @@ public record NetworkFolder(Path path) {
 
     /** Adds one line to the events that {@code timenet} shows; on a full disk, all of it or nothing. */
     public void appendEvent(String line) {
-        ByteBuffer left = StandardCharsets.UTF_8.encode(line + System.lineSeparator());
+        ByteBuffer left = StandardCharsets.UTF_8.encode(secrets().apply(line) + System.lineSeparator());
         try (FileChannel log = FileChannel.open(events(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             long before = log.size();
             try {

@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.cli.MisplacedSecrets;
+import io.timecoin.crds.check.CheckResult;
+import io.timecoin.crds.check.TimeNetworkChecker;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.timenet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,11 +65,8 @@ class MisplacedSecretsTest {
     @Tag("slow")
     void inAnyFieldOfAManifest() throws IOException {
         places.create("prod/live/testnet", false);
-        JsonNode schema =
-                FakeApiServer.parse(Files.readString(Path.of("../../crds/timenetworks.time-coin.io.yaml")))
-                        .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
         int next = 0;
-        List<String> fields = fields("/spec", schema).toList();
+        List<String> fields = fieldsOfSpec();
         assertThat(fields).hasSizeGreaterThan(100);
         for (String field : fields) {
             // Every push tries one kind of secret in each field, and the kinds take turns.
@@ -71,6 +74,34 @@ class MisplacedSecretsTest {
                 note(List.of(field), plan(field, MisplacedSecrets.ALL.get(next++ % MisplacedSecrets.ALL.size())));
             }
         }
+        assertThat(quoting).isEmpty();
+    }
+
+    /** An operator masks with the same {@code SpecSecrets}. A spec that the CRD refuses is never stored. */
+    @Test
+    @Tag("slow")
+    void inTheStatusOrAnEventAboutAnyStoredField(@TempDir Path folder) throws IOException {
+        NetworkFolder network = new NetworkFolder(folder);
+        TimeNetworkChecker checker = new TimeNetworkChecker();
+        int stored = 0;
+        for (String field : fieldsOfSpec()) {
+            for (String secret : MisplacedSecrets.ALL) {
+                if (checker.check(manifest(field, secret)) instanceof CheckResult.Accepted accepted) {
+                    stored++;
+                    network.setDesired(accepted.network());
+                    String message = "there is no " + secret + " here";
+                    Condition degraded = new ConditionBuilder().withType("Degraded").withMessage(message).build();
+                    network.setStatus(TimeNetworkStatus.builder().conditions(List.of(degraded)).build());
+                    network.appendEvent(message);
+                    String written = Files.readString(network.statusFile()) + Files.readString(network.events());
+                    if (written.toLowerCase(Locale.ROOT).contains(MisplacedSecrets.MARK)) {
+                        quoting.add(field + ": " + secret);
+                    }
+                    Files.delete(network.events());
+                }
+            }
+        }
+        assertThat(stored).isGreaterThan(50);
         assertThat(quoting).isEmpty();
     }
 
@@ -88,10 +119,19 @@ class MisplacedSecretsTest {
     }
 
     private Places.Run plan(String field, String value) throws IOException {
+        places.write("net.json", manifest(field, value).toString());
+        return places.run("plan ~/net.json --on current");
+    }
+
+    private static List<String> fieldsOfSpec() throws IOException {
+        JsonNode crd = FakeApiServer.parse(Files.readString(Path.of("../../crds/timenetworks.time-coin.io.yaml")));
+        return fields("/spec", crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec")).toList();
+    }
+
+    private static JsonNode manifest(String field, String value) {
         ObjectNode manifest = FakeApiServer.parse(Places.manifest("name: testnet", Places.CANARY));
         manifest.withObject("/spec/backup").put("schedule", "@daily").put("claimName", "backups");
-        places.write("net.json", with(manifest, List.of(field.substring(1).split("/", -1)), value).toString());
-        return places.run("plan ~/net.json --on current");
+        return with(manifest, List.of(field.substring(1).split("/", -1)), value);
     }
 
     private static JsonNode with(JsonNode known, List<String> steps, String value) {

@@ -1,6 +1,5 @@
 package io.timecoin.operator.controller.identity;
 
-import io.timecoin.operator.platform.GenesisRehearsal;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,6 +26,7 @@ import io.timecoin.operator.controller.resources.Ownership;
 import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.operator.platform.FirstRuleSet;
 import io.timecoin.operator.platform.GenesisFile;
+import io.timecoin.operator.platform.GenesisRehearsal;
 import io.timecoin.operator.platform.KeyedMasternode;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
