@@ -20,7 +20,7 @@ public enum CheckJobStep {
     @JsonProperty("Inconclusive")
     INCONCLUSIVE,
 
-    /** The platform runs no Jobs. */
+    /** The platform runs no Jobs, or the change is a cure. */
     @JsonProperty("Skipped")
     SKIPPED
 }

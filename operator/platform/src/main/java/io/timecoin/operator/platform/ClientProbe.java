@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,8 +61,15 @@ public final class ClientProbe {
     /** The JSON-RPC errors of a method that is unknown, forbidden or broken. */
     private static final Set<Integer> UNSERVED = Set.of(-32_601, -32_006, -32_603);
 
-    /** Those of a node that is too busy to tell. */
-    private static final Set<Integer> BUSY = Set.of(-32_004, -32_005);
+    /** That of a batch beyond the caller's rate limit. A single call that is refused as busy has reached its method. */
+    private static final int LIMIT_EXCEEDED = -32_005;
+
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    /** The node has more calls than it can take now. */
+    private static final class BusyException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
 
     /** Some of the calls list the mempool, so a node that accepts a token is not asked in every reconcile. */
     private static final Duration REUSE_FOR = Duration.ofSeconds(30);
@@ -155,6 +163,9 @@ public final class ClientProbe {
                             .build()) {
                 return ask(tls, URI.create("https://" + rpc.getRawAuthority() + rpc.getRawPath()), target);
             }
+        } catch (BusyException | HttpTimeoutException e) {
+            return new Finding(
+                    new ClientService.Unanswered("it is too busy, or hangs", true), Optional.empty(), clock.instant());
         } catch (ConnectException e) {
             return unanswered("connection refused");
         } catch (SSLException e) {
@@ -205,20 +216,24 @@ public final class ClientProbe {
         return switch (answer.statusCode()) {
             case HttpURLConnection.HTTP_OK -> Optional.of(unservedIn(JSON.readTree(answer.body())));
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> Optional.empty();
+            case TOO_MANY_REQUESTS, HttpURLConnection.HTTP_UNAVAILABLE -> throw new BusyException();
             default -> throw new IOException("JSON-RPC answers HTTP " + answer.statusCode());
         };
     }
 
     private static List<String> unservedIn(JsonNode answers) throws IOException {
+        if (answers.at("/error/code").asInt() == LIMIT_EXCEEDED) {
+            throw new BusyException();
+        }
         Map<String, Integer> codes = new HashMap<>();
         answers.forEach(answer -> codes.put(answer.path("id").asText(), answer.at("/error/code").asInt()));
-        if (!codes.keySet().containsAll(METHODS) || codes.values().stream().anyMatch(BUSY::contains)) {
-            throw new IOException("it is too busy for some calls, or leaves them unanswered");
+        if (!codes.keySet().containsAll(METHODS)) {
+            throw new IOException("it leaves calls of a batch unanswered");
         }
         return METHODS.stream().filter(method -> UNSERVED.contains(codes.getOrDefault(method, 0))).toList();
     }
 
     private Finding unanswered(String cause) {
-        return new Finding(new ClientService.Unanswered(cause), Optional.empty(), clock.instant());
+        return new Finding(new ClientService.Unanswered(cause, false), Optional.empty(), clock.instant());
     }
 }

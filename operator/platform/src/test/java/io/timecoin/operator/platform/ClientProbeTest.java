@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientProbeTest {
@@ -69,9 +70,19 @@ class ClientProbeTest {
     }
 
     @Test
-    void aBusyNodeShowsNothing() {
+    void aMethodThatIsBusyIsServed() {
         errors.put("listunspent", -32_004);
-        assertThat(probe(target(CLIENT))).isInstanceOf(ClientService.Unanswered.class);
+        assertThat(probe(target(CLIENT))).isEqualTo(new ClientService.Answered(false, List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, true", "429, true", "500, false"})
+    void tellsAnOverloadFromAFailure(int status, boolean isBusy) throws IOException {
+        try (StubServer failing = new StubServer(exchange -> StubServer.respond(exchange, status, "{}"))) {
+            assertThat(probe(target(failing.uri(), Optional.empty(), CLIENT)))
+                    .isInstanceOfSatisfying(
+                            ClientService.Unanswered.class, found -> assertThat(found.isBusy()).isEqualTo(isBusy));
+        }
     }
 
     @Test

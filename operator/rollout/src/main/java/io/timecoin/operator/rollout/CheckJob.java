@@ -4,10 +4,13 @@ import io.timecoin.crds.v1alpha1.spec.JobGateSpec;
 import io.timecoin.crds.v1alpha1.status.CheckJobStage;
 import io.timecoin.crds.v1alpha1.status.CheckJobStatus;
 import io.timecoin.crds.v1alpha1.status.CheckJobStep;
+import io.timecoin.crds.v1alpha1.status.GateBaseline;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.CheckJobResult;
+import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
@@ -21,11 +24,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs the user's own check, {@code rollout.gates.job}, after the first wave and its soak, and at the end
- * (user-gates.md, Your own check). The platform runs the Job that the stored status asks for, so a restarted
- * operator finds it again. The other gates keep running meanwhile, and its result counts only while they pass.
+ * (user-gates.md, Your own check). The platform runs the Job that the stored status asks for, so a restarted operator
+ * finds it again. The other gates keep running meanwhile, and its result counts only while they pass.
  */
 public final class CheckJob {
     /** How long a check that gave no verdict waits before it runs again. */
@@ -88,13 +92,9 @@ public final class CheckJob {
                 .orElseGet(() -> start(context, fresh));
     }
 
-    /** Nothing that the user's check finds is a reason to stay on a revision that has failed. */
+    /** A first start has nothing to return to, and the way back must always be open. */
     private static boolean isExempt(ReconcileContext context) {
-        return context.isRollback()
-                || context.stable().isEmpty()
-                || context.isRevert()
-                || context.current().onHaltedChain()
-                || Boolean.TRUE.equals(context.current().stableHadFailed());
+        return context.isRollback() || context.stable().isEmpty() || context.isRevert();
     }
 
     private static List<Masternode> upgraded(ReconcileContext context) {
@@ -108,8 +108,12 @@ public final class CheckJob {
     }
 
     private static PartialDecision start(ReconcileContext context, CheckJobStatus run) {
-        if (context.input().userChecks().job() instanceof CheckJobResult.Unsupported) {
-            String reason = "a local network runs no Jobs";
+        boolean isCure = context.current().onHaltedChain() || Boolean.TRUE.equals(context.current().stableHadFailed());
+        if (isCure || context.input().userChecks().job() instanceof CheckJobResult.Unsupported) {
+            String reason =
+                    isCure
+                            ? "the change may be the cure for a revision that has failed"
+                            : "a local network runs no Jobs";
             return PartialDecision.of(
                             context, state -> state.recordJob(run.ended(CheckJobStep.SKIPPED, context.now(), reason)))
                     .emit(
@@ -153,7 +157,7 @@ public final class CheckJob {
                                     EventReason.CHECK_PASSED,
                                     "%s has passed the check %s: %s"
                                             .formatted(run.masternode(), run.cronJob(), message));
-            case CheckJobResult.Exited _ when wasReplaced(context, run) -> await(context, fresh);
+            case CheckJobResult.Exited _ when wasDisturbed(context, run) -> await(context, fresh);
             case CheckJobResult.Exited(int code, String message) when code == EXIT_FAILED -> {
                 CheckJobStatus failed = run.ended(CheckJobStep.FAILED, context.now(), message);
                 yield fail(PartialDecision.of(context, state -> state.recordJob(failed)), failed);
@@ -162,14 +166,19 @@ public final class CheckJob {
         };
     }
 
-    /** Whether the masternode's Pod went away during the run, as in an eviction. A crash is the change's own fault. */
-    private static boolean wasReplaced(ReconcileContext context, CheckJobStatus run) {
-        return context.network()
-                .find(run.masternode())
-                .filter(one -> !one.isGone())
-                .flatMap(Masternode::instance)
-                .filter(running -> running.restarts() > 0 || !running.startedAt().isAfter(run.since()))
-                .isEmpty();
+    /**
+     * Whether its masternode has restarted during the run, or the gates have had to measure anew, as after an outage. A
+     * change that causes this again and again fails the other gates.
+     */
+    private static boolean wasDisturbed(ReconcileContext context, CheckJobStatus run) {
+        Network network = context.network();
+        return network.find(run.masternode()).filter(one -> !one.isGone()).isEmpty()
+                || Stream.concat(
+                                network.matching(one -> one.name().equals(run.masternode()))
+                                        .flatMap(one -> one.instance().stream())
+                                        .map(Instance::startedAt),
+                                Stream.ofNullable(context.current().baseline()).map(GateBaseline::at))
+                        .anyMatch(run.since()::isBefore);
     }
 
     private static PartialDecision fail(PartialDecision step, CheckJobStatus run) {

@@ -15,7 +15,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,16 +77,28 @@ public final class ClientBaseline {
             return ClientDemands.NONE;
         }
         List<String> changes = context.history().stableFields().changesIn(RevisionFields.of(context.input().spec()));
-        Set<String> exempt =
+        Map<String, ServedClients> recorded =
+                context.current().clients().stream().collect(Collectors.toMap(ServedClients::pool, known -> known));
+        List<MasternodePool> pools =
                 context.input().spec().masternodes().stream()
-                        .filter(pool -> changesClients(context, pool, changes))
-                        .map(MasternodePool::name)
-                        .collect(Collectors.toSet());
-        return new ClientDemands(
-                context.current().clients().stream()
-                        .filter(known -> !exempt.contains(known.pool()))
-                        .collect(Collectors.toMap(ServedClients::pool, known -> known)),
-                context.input().userChecks().clients());
+                        .filter(pool -> !changesClients(context, pool, changes))
+                        .toList();
+        // A pool that is new, or was down or busy before its restart, serves what any other without own settings does.
+        Optional<ServedClients> usual =
+                pools.stream()
+                        .filter(ClientBaseline::isPlain)
+                        .flatMap(pool -> Stream.ofNullable(recorded.get(pool.name())))
+                        .findFirst();
+        Map<String, ServedClients> expected = new TreeMap<>();
+        pools.forEach(pool ->
+                Optional.ofNullable(recorded.get(pool.name()))
+                        .or(() -> usual.filter(_ -> isPlain(pool)))
+                        .ifPresent(served -> expected.put(pool.name(), served)));
+        return new ClientDemands(expected, context.input().userChecks().clients());
+    }
+
+    private static boolean isPlain(MasternodePool pool) {
+        return pool.envFrom().isEmpty() && pool.env().stream().noneMatch(one -> VARIABLES.contains(one.name()));
     }
 
     /** A restart also reads ConfigMaps and Secrets anew. With the same image, only they can have changed anything. */

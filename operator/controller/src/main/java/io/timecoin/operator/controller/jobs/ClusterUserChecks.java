@@ -50,16 +50,20 @@ public record ClusterUserChecks(
     public UserChecks run(TimeNetworkStatus stored, Observation observed) {
         List<ClientProbe.Target> targets = ClientBaseline.isNeeded(stored) ? targets(observed) : List.of();
         return new UserChecks(
-                probe.of(targets),
-                CheckJob.running(stored).map(run -> run(run, targets)).orElseGet(CheckJobResult.Pending::new));
+                probe.of(targets), wanted(stored).map(run -> run(run, targets)).orElseGet(CheckJobResult.Pending::new));
     }
 
     /** Deletes the Job that {@code before} waited for, if it is no longer wanted and has given no verdict. */
     public void removeAbandoned(TimeNetworkStatus before, TimeNetworkStatus next) {
         CheckJob.running(before)
-                .filter(run -> !CheckJob.running(next).equals(Optional.of(run)) && !hasVerdict(next, run))
+                .filter(run -> !wanted(next).equals(Optional.of(run)) && !hasVerdict(next, run))
                 .flatMap(run -> applier.read(Job.class, UserCheckJob.name(network, run)))
                 .ifPresent(applier::deleteIfOwned);
+    }
+
+    /** The status keeps a run that the spec no longer asks for. */
+    private Optional<CheckJobStatus> wanted(TimeNetworkStatus status) {
+        return CheckJob.running(status).filter(_ -> network.getSpec().rollout().gates().job() != null);
     }
 
     private static boolean hasVerdict(TimeNetworkStatus status, CheckJobStatus run) {
@@ -72,13 +76,13 @@ public record ClusterUserChecks(
 
     private List<ClientProbe.Target> targets(Observation observed) {
         List<String> tokens = List.copyOf(clientTokens().values());
-        Map<String, Optional<String>> certificates = new HashMap<>();
+        Map<String, String> certificates = new HashMap<>();
         List<ClientProbe.Target> targets = new ArrayList<>();
         for (Masternode masternode : observed.masternodes()) {
             Optional<Pod> pod = cluster.pod(masternode.name()).filter(_ -> masternode.status().isPresent());
             Optional<String> certificate =
                     pod.flatMap(ClusterUserChecks::tlsSecret)
-                            .flatMap(name -> certificates.computeIfAbsent(name, this::certificate));
+                            .map(name -> certificates.computeIfAbsent(name, this::certificate));
             pod.flatMap(running -> observer.rpc(network, running))
                     .map(rpc -> new NodeAccess(rpc, cluster.rpcToken(masternode.name())))
                     .ifPresent(own ->
@@ -101,8 +105,9 @@ public record ClusterUserChecks(
                 .findFirst();
     }
 
-    private Optional<String> certificate(String secret) {
-        return applier.read(Secret.class, secret).flatMap(found -> SecretEntries.find(found, "tls.crt"));
+    /** A missing certificate is empty, and fails the calls: no client token must be sent without TLS instead. */
+    private String certificate(String secret) {
+        return applier.read(Secret.class, secret).flatMap(found -> SecretEntries.find(found, "tls.crt")).orElse("");
     }
 
     /** Returns the client tokens by entry. */

@@ -6,6 +6,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Checks that each masternode still serves the wallet's methods to a client token, if its pool did before. */
 final class ClientsGate implements Gate {
@@ -22,8 +23,13 @@ final class ClientsGate implements Gate {
         }
         return switch (demands.found().get(masternode.name())) {
             case null -> Verdict.unknown(Silence.of(masternode.name()));
-            case ClientService.Unanswered(String cause) ->
-                    Verdict.fail(masternode.name() + " does not answer a client: " + cause);
+            case ClientService.Unanswered(String cause, boolean isBusy) -> {
+                String message = masternode.name() + " does not answer a client: " + cause;
+                if (isSharedByOthers(context, masternode.name(), ClientService.Unanswered.class::isInstance)) {
+                    yield new Verdict.Blocked(message + "; neither do other masternodes");
+                }
+                yield isBusy ? Verdict.unknown(message) : Verdict.fail(message);
+            }
             case ClientService.Answered answer -> compare(context, masternode.name(), before, answer);
         };
     }
@@ -39,15 +45,16 @@ final class ClientsGate implements Gate {
             return Verdict.pass();
         }
         // Kubernetes takes a minute or two to show a Pod a new token, so a refusal has until the deadline.
-        return isRefusedByOthers(context, name)
+        return isSharedByOthers(
+                        context, name, found -> found instanceof ClientService.Answered other && other.refusesToken())
                 ? new Verdict.Blocked(
                         "no client token works on %s, nor on other masternodes; if that lasts, correct the tokens"
                                 .formatted(name))
                 : Verdict.fail(name + " refuses the client token");
     }
 
-    /** Whether a masternode that lacks the change, or has accepted a token with it, refuses them too. */
-    private static boolean isRefusedByOthers(GateContext context, String name) {
+    /** Whether a masternode that lacks the change, or has passed this gate with it, has this trouble too. */
+    private static boolean isSharedByOthers(GateContext context, String name, Predicate<ClientService> trouble) {
         ClientDemands demands = context.demands().clients();
         return context.network()
                 .has(other ->
@@ -56,7 +63,6 @@ final class ClientsGate implements Gate {
                                 && Optional.ofNullable(demands.expected().get(other.pool()))
                                         .filter(ServedClients::acceptsToken)
                                         .isPresent()
-                                && demands.found().get(other.name()) instanceof ClientService.Answered answer
-                                && answer.refusesToken());
+                                && Optional.ofNullable(demands.found().get(other.name())).filter(trouble).isPresent());
     }
 }

@@ -20,6 +20,7 @@ public sealed interface ClientService {
      * The calls got no answer that shows what the node serves.
      *
      * @param cause one line, such as {@code connection refused}
+     * @param isBusy whether a load of real clients may explain it
      */
-    record Unanswered(String cause) implements ClientService {}
+    record Unanswered(String cause, boolean isBusy) implements ClientService {}
 }

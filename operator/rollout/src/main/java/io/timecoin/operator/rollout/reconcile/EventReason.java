@@ -19,7 +19,7 @@ public enum EventReason {
     /** It has given no verdict, and the rollout holds. */
     CHECK_INCONCLUSIVE("CheckInconclusive", true),
 
-    /** The platform runs no Jobs, and the rollout continues without it. */
+    /** The platform runs no Jobs, or the change is a cure, and the rollout continues without it. */
     CHECK_SKIPPED("CheckSkipped", true),
     /** The Pod or host of a masternode that the rollout has not touched is gone. */
     MASTERNODE_LOST("MasternodeLost", true),

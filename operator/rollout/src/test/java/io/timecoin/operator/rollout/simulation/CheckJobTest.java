@@ -105,12 +105,17 @@ class CheckJobTest {
         assertThat(upgraded()).isEqualTo(2);
     }
 
-    @Test
-    void aRunWhoseMasternodeWasEvictedFailsNothing() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRunWhoseMasternodeWasEvictedOrRebootedFailsNothing(boolean isReboot) {
         answer(new CheckJobResult.Pending());
         upgrade().runUntil(Duration.ofMinutes(5), _ -> !platform.runs.isEmpty());
         CheckJobStatus first = job();
-        scenario.network.start(first.masternode());
+        if (isReboot) {
+            scenario.network.endReboot(first.masternode());
+        } else {
+            scenario.network.start(first.masternode());
+        }
         platform.job = Optional.of(run -> run.equals(first) ? FAILS : PASSES);
 
         scenario.runUntil(RolloutStep.COMPLETE);
@@ -136,6 +141,7 @@ class CheckJobTest {
 
         upgrade().runUntil(RolloutStep.COMPLETE);
         assertThat(platform.runs).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.CHECK_SKIPPED)).singleElement().asString().contains("cure");
     }
 
     @Test

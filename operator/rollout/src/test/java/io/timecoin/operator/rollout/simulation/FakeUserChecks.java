@@ -28,6 +28,9 @@ final class FakeUserChecks {
     /** The masternodes that do not know the current client token. */
     Predicate<FakeNode> refusesToken = _ -> false;
 
+    /** The masternodes that are too busy to answer a client. */
+    Predicate<FakeNode> isBusy = _ -> false;
+
     UserChecks of(Observation observed, TimeNetworkStatus stored, Function<String, FakeNode> nodes) {
         Map<String, ClientService> clients = new TreeMap<>();
         for (Masternode masternode : observed.masternodes()) {
@@ -35,9 +38,11 @@ final class FakeUserChecks {
                 FakeNode node = nodes.apply(masternode.name());
                 clients.put(
                         masternode.name(),
-                        new ClientService.Answered(
-                                refusesToken.test(node),
-                                node.refusesClients ? List.of("sendrawtransaction") : List.of()));
+                        isBusy.test(node)
+                                ? new ClientService.Unanswered("busy", true)
+                                : new ClientService.Answered(
+                                        refusesToken.test(node),
+                                        node.refusesClients ? List.of("sendrawtransaction") : List.of()));
             }
         }
         Optional<CheckJobStatus> run = CheckJob.running(stored);

@@ -132,6 +132,26 @@ class UserGatesTest {
         scenario.runUntil(RolloutStep.COMPLETE);
     }
 
+    @Test
+    void aLoadOfClientsOnEveryMasternodeOnlyDelaysAChange() {
+        scenario.upgrade("time-node:2", Behaviour.GOOD).runUntilWave(1);
+        scenario.operator.userChecks.isBusy = _ -> true;
+        scenario.run(Duration.ofMinutes(15));
+        scenario.operator.userChecks.isBusy = _ -> false;
+
+        scenario.runUntil(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void aPoolThatWasTooBusyBeforeItsRestartMustServeWhatTheOthersDid() {
+        String stable = scenario.revision();
+        scenario.operator.userChecks.isBusy = node -> node.pool.equals("free") && node.running.equals(stable);
+        upgradeTo("time-node:2", Defect.REFUSES_CLIENTS);
+        scenario.runUntil(RolloutStep.ROLLED_BACK);
+
+        assertThat(restarted()).containsExactly("free-0");
+    }
+
     private void upgradeTo(String image, Defect defect) {
         scenario.upgrade(image, Behaviour.GOOD);
         network.define(Revision.of(scenario.spec()), defect);
