@@ -3428,11 +3428,63 @@ spec:
                     description: The probation of this revision; absent if it had
                       none.
                     properties:
+                      afterHeight:
+                        description: Internal; do not rely on it. Height of the chain
+                          when the time was over. One more block must come.
+                        type: integer
                       afterSlot:
                         description: Internal; do not rely on it. A block on schedule
                           has a slot after this time.
                         format: date-time
                         type: string
+                      earlierRestarts:
+                        additionalProperties:
+                          type: integer
+                        description: Internal; do not rely on it. Restarts of each
+                          masternode before the probation.
+                        type: object
+                      fallbacks:
+                        description: The revision that a fault rolls back to, and
+                          then those that it replaced during their own probation.
+                        items:
+                          properties:
+                            build:
+                              description: The build that ran; absent if the image
+                                has no registry digest.
+                              properties:
+                                commit:
+                                  description: Commit that its nodes reported.
+                                  type: string
+                                digest:
+                                  description: Registry digest of the image.
+                                  type: string
+                                pinned:
+                                  description: Masternodes that returned with another
+                                    build, and whose Pods now name this digest.
+                                  items:
+                                    type: string
+                                  type: array
+                              required:
+                              - commit
+                              - digest
+                              type: object
+                            fields:
+                              additionalProperties:
+                                type: string
+                              description: Internal; do not rely on it. Hash of each
+                                field of the revision, by path.
+                              type: object
+                            image:
+                              description: Image of the revision.
+                              type: string
+                            revision:
+                              description: Hash of the revision.
+                              type: string
+                          required:
+                          - image
+                          - revision
+                          type: object
+                        type: array
                       fault:
                         description: A fault that has begun, and that rolls the change
                           back if it lasts.
@@ -3466,19 +3518,6 @@ spec:
                         description: Internal; do not rely on it. True if no voter
                           approved payments before the change.
                         type: boolean
-                      previousFields:
-                        additionalProperties:
-                          type: string
-                        description: Internal; do not rely on it. Hash of each field
-                          of that revision, by path.
-                        type: object
-                      previousImage:
-                        description: Image of that revision.
-                        type: string
-                      previousRevision:
-                        description: Hash of the revision that a fault rolls back
-                          to.
-                        type: string
                       until:
                         description: When the probation ends, if a block has come
                           on schedule and no masternode shows a fault.
@@ -3486,8 +3525,6 @@ spec:
                         type: string
                     required:
                     - afterSlot
-                    - previousImage
-                    - previousRevision
                     - until
                     type: object
                   revision:

@@ -85,7 +85,7 @@ class FirstBlockIT {
         assertThat(chain.height()).isGreaterThanOrEqualTo(before + nodes.size());
         assertThat(chain.missedSlots()).isZero();
         assertThat(chain.headTime().orElseThrow()).isBefore(Instant.now());
-        assertThat(requireNonNull(status.stable()).fallback()).isPresent();
+        assertThat(requireNonNull(status.stable()).fallbacks()).hasSize(1);
         assertThat(requireNonNull(status.rollout()).finalizedAt()).isNull();
     }
 

@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +25,14 @@ public record ProbationStatus(
                 @SchemaFrom(type = String.class)
                 @Required
                 Instant afterSlot,
-        @JsonPropertyDescription("Hash of the revision that a fault rolls back to.") @Required String previousRevision,
-        @JsonPropertyDescription("Image of that revision.") @Required String previousImage,
-        @JsonPropertyDescription("Internal; do not rely on it. Hash of each field of that revision, by path.")
-                Map<String, String> previousFields,
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. Height of the chain when the time was over. One more block must come.")
+                @Nullable Long afterHeight,
+        @JsonPropertyDescription(
+                        "The revision that a fault rolls back to, and then those that it replaced during their own probation.")
+                List<FallbackRevision> fallbacks,
+        @JsonPropertyDescription("Internal; do not rely on it. Restarts of each masternode before the probation.")
+                Map<String, Integer> earlierRestarts,
         @JsonPropertyDescription("Internal; do not rely on it. True if no voter approved payments before the change.")
                 boolean paymentsWereStopped,
         @JsonPropertyDescription("A fault that has begun, and that rolls the change back if it lasts.")
@@ -38,26 +43,19 @@ public record ProbationStatus(
     public ProbationStatus {
         requireNonNull(until, "status.stable.probation.until");
         requireNonNull(afterSlot, "status.stable.probation.afterSlot");
-        requireNonNull(previousRevision, "status.stable.probation.previousRevision");
-        requireNonNull(previousImage, "status.stable.probation.previousImage");
-        previousFields = previousFields == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(previousFields));
+        fallbacks = fallbacks == null ? List.of() : List.copyOf(fallbacks);
+        earlierRestarts =
+                earlierRestarts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(earlierRestarts));
     }
 
-    /** Returns a copy with this end and this fault, or none. */
-    public ProbationStatus with(Instant end, @Nullable SuspectedFault suspected) {
+    /** Returns a copy with this end, this height at the end, and this fault. */
+    public ProbationStatus with(Instant end, @Nullable Long height, @Nullable SuspectedFault suspected) {
         return new ProbationStatus(
-                end,
-                afterSlot,
-                previousRevision,
-                previousImage,
-                previousFields,
-                paymentsWereStopped,
-                suspected,
-                passedAt);
+                end, afterSlot, height, fallbacks, earlierRestarts, paymentsWereStopped, suspected, passedAt);
     }
 
     /** Returns a copy that has passed. */
     public ProbationStatus passed(Instant at) {
-        return new ProbationStatus(until, afterSlot, previousRevision, previousImage, Map.of(), false, null, at);
+        return new ProbationStatus(until, afterSlot, null, List.of(), Map.of(), false, null, at);
     }
 }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +35,8 @@ public record StableRevision(
         this(revision, image, fields, null, null);
     }
 
-    /** Returns the ID of the revision that a fault would still roll back to, whose templates must be kept. */
-    public Optional<String> fallback() {
-        return Optional.ofNullable(probation)
-                .filter(known -> known.passedAt() == null)
-                .map(ProbationStatus::previousRevision);
+    /** Returns the IDs of the revisions that faults would still roll back to, whose templates must be kept. */
+    public List<String> fallbacks() {
+        return probation == null ? List.of() : probation.fallbacks().stream().map(FallbackRevision::revision).toList();
     }
 }

@@ -196,7 +196,7 @@ final class Revisions {
                 .flatMap(object -> Labels.find(object, Labels.REVISION).stream())
                 .forEach(used::add);
         Optional.ofNullable(status.stable()).map(StableRevision::revision).ifPresent(used::add);
-        Optional.ofNullable(status.stable()).flatMap(StableRevision::fallback).ifPresent(used::add);
+        Optional.ofNullable(status.stable()).map(StableRevision::fallbacks).ifPresent(used::addAll);
         Optional.ofNullable(status.rollout()).map(RolloutStatus::revision).ifPresent(used::add);
         status.history().stream().map(RolloutRecord::revision).forEach(used::add);
         return used;

@@ -20,8 +20,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Requests an extra block whenever a rollout, a registration, a seat or a voter lacks one (rollout-reference.md, Extra
- * blocks). Each cause ends after a number of blocks, with a deadline, or when it is met, so an idle chain stays idle.
+ * Requests an extra block whenever a rollout, a registration, a seat, a voter or a probation lacks one
+ * (rollout-reference.md, Extra blocks). Each cause ends after a number of blocks, with a deadline, or when it is met,
+ * so an idle chain stays idle.
  */
 final class BlockRequester {
     /** The votes for a block are polled a moment after it, and may make the next one unnecessary. */
@@ -43,7 +44,10 @@ final class BlockRequester {
         ReconcileContext context = rollout.context();
         Network network = context.network();
         if (!canCome(context)
-                || !(isAwaited(rollout) || isAwaited(context, scaling) || isAwaitedByMasternode(context))) {
+                || !(isAwaited(rollout)
+                        || isAwaited(context, scaling)
+                        || isAwaitedByMasternode(context)
+                        || Probation.awaitsBlock(context))) {
             return List.of();
         }
         List<String> voters = network.names(one -> network.isVoter(one) && network.isLive(one));

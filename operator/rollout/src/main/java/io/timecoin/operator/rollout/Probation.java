@@ -1,11 +1,15 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.TimeSpan;
+import io.timecoin.crds.v1alpha1.status.BuildStatus;
+import io.timecoin.crds.v1alpha1.status.FallbackRevision;
 import io.timecoin.crds.v1alpha1.status.ProbationStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.SuspectedFault;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.RevisionFields;
@@ -20,9 +24,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +47,13 @@ final class Probation {
     /** Time for a block to be decided and polled. */
     private static final Duration BLOCK_TIME = Duration.ofSeconds(10);
 
+    /** Bounds the status and the stored templates, however many changes follow each other. */
+    private static final int MAX_FALLBACKS = 5;
+
     private final ReconcileContext context;
     private final Network network;
     private final ProbationStatus stored;
+    private final FallbackRevision fallback;
 
     /** The masternodes that a rollback would restart. */
     private final List<Masternode> changed;
@@ -50,11 +62,12 @@ final class Probation {
         this.context = context;
         this.stored = stored;
         network = context.network();
-        RevisionFields previous = new RevisionFields(new TreeMap<>(stored.previousFields()));
+        fallback = stored.fallbacks().getFirst();
+        RevisionFields previous = new RevisionFields(new TreeMap<>(fallback.fields()));
         changed =
                 network.masternodes(one ->
                         !one.hibernated()
-                                && !one.hasTemplateOf(stored.previousRevision())
+                                && !one.hasTemplateOf(fallback.revision())
                                 && (!previous.isKnown() || previous.hasPool(one.pool())));
     }
 
@@ -64,19 +77,75 @@ final class Probation {
         if (context.history().isStable(rollout.revision())) {
             return context.history().probation();
         }
-        Instant now = context.now();
+        Stream<FallbackRevision> earlier =
+                context.history().runningProbation().stream().flatMap(running -> running.fallbacks().stream());
+        BuildStatus build =
+                Optional.ofNullable(context.input().previous().stable()).map(StableRevision::build).orElse(null);
         return context.stable()
                 .filter(_ -> length(context).isPositive() && !context.isRevert() && !rollout.onHaltedChain())
                 .map(previous ->
-                        new ProbationStatus(
-                                now.plus(length(context)).truncatedTo(ChronoUnit.SECONDS),
-                                context.network().headSlot().filter(now::isBefore).orElse(now),
-                                previous.id(),
-                                previous.image(),
-                                context.history().stableFields().hashes(),
-                                context.proof().paymentsWereStopped(),
-                                null,
-                                null));
+                        new FallbackRevision(
+                                previous.id(), previous.image(), context.history().stableFields().hashes(), build))
+                .map(previous ->
+                        begin(
+                                context,
+                                Stream.concat(Stream.of(previous), earlier).limit(MAX_FALLBACKS).toList(),
+                                restarts(context),
+                                context.proof().paymentsWereStopped()));
+    }
+
+    private static ProbationStatus begin(
+            ReconcileContext context,
+            List<FallbackRevision> fallbacks,
+            Map<String, Integer> restarts,
+            boolean paymentsWereStopped) {
+        Instant now = context.now();
+        return new ProbationStatus(
+                now.plus(length(context)).truncatedTo(ChronoUnit.SECONDS),
+                context.network().headSlot().filter(now::isBefore).orElse(now),
+                null,
+                fallbacks,
+                restarts,
+                paymentsWereStopped,
+                null,
+                null);
+    }
+
+    private static Map<String, Integer> restarts(ReconcileContext context) {
+        return context.network()
+                .matching(one -> restarts(one) > 0)
+                .collect(Collectors.toMap(Masternode::name, Probation::restarts));
+    }
+
+    private static int restarts(Masternode masternode) {
+        return masternode.instance().map(Instance::restarts).orElse(0);
+    }
+
+    private int newRestarts(Masternode masternode) {
+        return restarts(masternode) - stored.earlierRestarts().getOrDefault(masternode.name(), 0);
+    }
+
+    /** Begins the time again, because the change has not been running. It moves by minutes, to spare the status. */
+    static PartialDecision restart(ReconcileContext context) {
+        Instant until = context.now().plus(length(context)).truncatedTo(ChronoUnit.MINUTES);
+        return context.history()
+                .runningProbation()
+                .filter(running -> running.until().isBefore(until))
+                .map(running ->
+                        PartialDecision.of(
+                                context, state -> state.recordProbation(running.with(until, null, running.fault()))))
+                .orElse(PartialDecision.of(context));
+    }
+
+    /** Whether a block would end the probation, or show whether a voter still signs. */
+    static boolean awaitsBlock(ReconcileContext context) {
+        return context.active().isEmpty()
+                && context.history()
+                        .runningProbation()
+                        .filter(running ->
+                                context.proven().awaitsBlock()
+                                        || Long.valueOf(context.network().height()).equals(running.afterHeight()))
+                        .isPresent();
     }
 
     private static Duration length(ReconcileContext context) {
@@ -90,7 +159,11 @@ final class Probation {
         return context.history()
                 .runningProbation()
                 .filter(_ -> context.active().isEmpty())
-                .map(running -> new Probation(context, running).evaluate())
+                .map(_ ->
+                        (context.network().lacksQuorum() ? restart(context) : PartialDecision.of(context))
+                                .then(next ->
+                                        new Probation(next, next.history().runningProbation().orElseThrow())
+                                                .evaluate()))
                 .orElse(PartialDecision.of(context));
     }
 
@@ -98,18 +171,20 @@ final class Probation {
         if (length(context).isZero()) {
             return record(stored.passed(context.now()));
         }
-        if (!canFail()) {
-            return goOn();
-        }
+
         Optional<Obstacle> crash = crashLoop();
-        if (crash.isPresent()) {
+        if (crash.isPresent() && canFail()) {
             return fail(crash.get());
         }
         List<Obstacle> faults = changed.stream().flatMap(one -> faultOf(one).stream()).toList();
         List<String> faulty = faults.stream().flatMap(fault -> fault.masternodes().stream()).toList();
         Optional<Obstacle> noBlock = noBlock();
         Optional<Obstacle> first =
-                faults.stream().findFirst().map(fault -> new Obstacle(fault.message(), faulty)).or(() -> noBlock);
+                faults.stream()
+                        .findFirst()
+                        .map(fault -> new Obstacle(fault.message(), faulty))
+                        .or(() -> noBlock)
+                        .or(() -> crash);
         if (first.isEmpty()) {
             return goOn();
         }
@@ -118,32 +193,42 @@ final class Probation {
         boolean hasLasted =
                 isOlder(fault.since(), context.input().spec().rollout().progressDeadline().duration())
                         || isOlder(fault.outageSince(), Outages.NO_BLOCK_LIMIT);
-        return hasLasted ? fail(first.get()) : record(stored.with(stored.until(), fault));
+        return hasLasted && canFail() ? fail(first.get()) : record(stored.with(stored.until(), null, fault));
     }
 
-    /** A later edit has a rollout of its own, and an image that lacks the rule set in force is no way back. */
+    /**
+     * A later edit has a rollout of its own, and an image that lacks the rule set in force is no way back. A fault then
+     * only keeps the upgrade from being finalized.
+     */
     private boolean canFail() {
         return context.history().isStable(context.input().desired().id())
-                && KnownRules.refusal(context.input().previous(), stored.previousImage()).isEmpty();
+                && KnownRules.refusal(context.input().previous(), fallback.image()).isEmpty();
     }
 
-    /** A process that has ended by itself may end again, so its successor is watched for the whole time too. */
+    /**
+     * A process that has ended by itself may end again, so its successor is watched for the whole time too. On an idle
+     * chain, only a block after that time shows that the voters still sign.
+     */
     private PartialDecision goOn() {
         Instant until =
                 changed.stream()
+                        .filter(one -> newRestarts(one) > 0)
                         .flatMap(one -> one.instance().stream())
-                        .filter(running -> running.restarts() > 0 && canFail())
                         .map(running -> running.startedAt().plus(length(context)).truncatedTo(ChronoUnit.SECONDS))
                         .reduce(stored.until(), BinaryOperator.maxBy(Instant::compareTo));
+        if (context.now().isBefore(until) || network.head().isEmpty()) {
+            return record(stored.with(until, null, null));
+        }
+        long height = Math.min(network.height(), Objects.requireNonNullElse(stored.afterHeight(), network.height()));
         boolean hasPassed =
-                !context.now().isBefore(until) && network.headSlot().filter(stored.afterSlot()::isBefore).isPresent();
-        return record(hasPassed ? stored.passed(context.now()) : stored.with(until, null));
+                network.height() > height && network.headSlot().filter(stored.afterSlot()::isBefore).isPresent();
+        return record(hasPassed ? stored.passed(context.now()) : stored.with(until, height, null));
     }
 
     /** A process that lasts for minutes is seldom seen between two starts. */
     private Optional<Obstacle> crashLoop() {
         return changed.stream()
-                .filter(Masternode::hasCrashedOften)
+                .filter(one -> one.isInCrashLoop() || newRestarts(one) >= Masternode.CRASH_LOOP_RESTARTS)
                 .findFirst()
                 .map(one ->
                         Obstacle.of(
@@ -170,7 +255,7 @@ final class Probation {
                                 .filter(_ -> isDownByItself(one)))
                 .or(() ->
                         Optional.of("blocks: %s signs no blocks".formatted(one.name()))
-                                .filter(_ -> context.proven().isSilent(one)))
+                                .filter(_ -> context.proven().mayBeSilent(one)))
                 .or(() ->
                         Optional.of("payments: %s approves no payments".formatted(one.name()))
                                 .filter(_ -> refusesPayments(one)))
@@ -244,9 +329,14 @@ final class Probation {
     private PartialDecision fail(Obstacle cause) {
         List<String> away =
                 changed.stream().filter(one -> network.isDown(one) && one.isGone()).map(Masternode::name).toList();
+        Optional<ProbationStatus> resumed =
+                Optional.of(stored.fallbacks().stream().skip(1).toList())
+                        .filter(earlier -> !earlier.isEmpty())
+                        .map(earlier -> begin(context, earlier, Map.of(), stored.paymentsWereStopped()));
         PartialDecision failed =
                 PartialDecision.of(
-                                context, state -> state.reopen(changed.stream().map(Masternode::name).toList(), away))
+                                context,
+                                state -> state.reopen(changed.stream().map(Masternode::name).toList(), away, resumed))
                         .then(reopened -> RolloutFailureHandler.fail(reopened, new Move.Fail(cause), "on probation"));
         return failed.to(new Move.Wait());
     }

@@ -88,7 +88,8 @@ public final class Rollout {
             return PartialDecision.of(context).to(new Move.Wait());
         }
         if (context.input().hibernation().isPresent()) {
-            return Suspension.forHibernation(context);
+            return (context.input().isHibernated() ? PartialDecision.of(context) : Probation.restart(context))
+                    .then(Suspension::forHibernation);
         }
         return Duties.before(context)
                 .then(Probation::evaluate)

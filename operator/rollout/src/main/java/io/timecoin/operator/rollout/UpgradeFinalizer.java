@@ -9,7 +9,6 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.RolloutState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,9 +42,12 @@ final class UpgradeFinalizer {
         if (context.now().isBefore(since.get().plus(FINALIZE_FOR))) {
             return PartialDecision.of(context).act(requests);
         }
-        return addressed.size() == all.size()
-                ? PartialDecision.of(context, RolloutState::finalizeUpgrade).act(requests)
-                : PartialDecision.of(context);
+        if (addressed.size() < all.size()) {
+            return PartialDecision.of(context);
+        }
+        boolean hasJustReturned =
+                context.network().statuses(_ -> true).anyMatch(status -> status.uptime().compareTo(FINALIZE_FOR) < 0);
+        return PartialDecision.of(context, state -> hasJustReturned ? state : state.finalizeUpgrade()).act(requests);
     }
 
     private static Optional<Instant> dueSince(ReconcileContext context, RolloutStatus last) {

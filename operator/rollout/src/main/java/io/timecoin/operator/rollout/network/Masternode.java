@@ -36,7 +36,7 @@ public record Masternode(
         boolean hibernated,
         Optional<String> unreadySidecar) {
     /** Restarts before a crash loop counts as permanent; the first ones may have an external cause. */
-    private static final int CRASH_LOOP_RESTARTS = 3;
+    public static final int CRASH_LOOP_RESTARTS = 3;
 
     public Masternode {
         equivalentRevisions = Set.copyOf(equivalentRevisions);
@@ -172,12 +172,9 @@ public record Masternode(
 
     /** Whether it has crashed so often that waiting is unlikely to help. */
     public boolean isInCrashLoop() {
-        return container instanceof ContainerState.Waiting waiting && waiting.isCrashLoop() && hasCrashedOften();
-    }
-
-    /** Whether it has restarted as often as in a crash loop, even if it runs now. */
-    public boolean hasCrashedOften() {
-        return instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent();
+        return container instanceof ContainerState.Waiting waiting
+                && waiting.isCrashLoop()
+                && instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent();
     }
 
     /** Whether its Pod, process or host has gone away, as opposed to a node that crashes, hangs or misbehaves. */

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.status.BuildStatus;
+import io.timecoin.crds.v1alpha1.status.FallbackRevision;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.operator.rollout.network.Builds;
@@ -66,9 +67,15 @@ public final class MovedTags {
     }
 
     private static Optional<BuildStatus> stored(ReconcileContext context) {
-        return Optional.ofNullable(context.input().previous().stable())
-                .filter(stable -> context.history().isStable(stable.revision()))
-                .map(StableRevision::build);
+        Optional<StableRevision> before = Optional.ofNullable(context.input().previous().stable());
+        if (before.filter(stable -> context.history().isStable(stable.revision())).isPresent()) {
+            return before.map(StableRevision::build);
+        }
+        // A change that fails on probation makes its fallback the stable revision again.
+        return before.map(StableRevision::probation)
+                .flatMap(probation -> probation.fallbacks().stream().findFirst())
+                .filter(fallback -> context.history().isStable(fallback.revision()))
+                .map(FallbackRevision::build);
     }
 
     /** A build that crashes reports no commit. */

@@ -93,8 +93,13 @@ public final class ProvenVoters {
                 .toList();
     }
 
-    /** Whether this is a live voter that has stopped signing, or may have. */
+    /** Whether this is a live voter that has stopped signing. */
     public boolean isSilent(Masternode masternode) {
+        return own.get(masternode.name()) == Doubt.SILENT;
+    }
+
+    /** Whether it has, or has missed so many blocks that further ones must tell. */
+    public boolean mayBeSilent(Masternode masternode) {
         return own.get(masternode.name()) == Doubt.SILENT || own.get(masternode.name()) == Doubt.LATE;
     }
 

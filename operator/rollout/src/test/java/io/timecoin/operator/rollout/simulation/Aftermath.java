@@ -41,6 +41,8 @@ final class Aftermath {
                 || network.nodes().stream().anyMatch(node -> node.behaviour != Behaviour.GOOD)) {
             return;
         }
+        // Only the history tells the operator that an image has run before.
+        boolean hasHistory = scenario.spec().rollout().historyLimit() > 2;
         owner.edit(
                 "the default rollout",
                 tree ->
@@ -56,7 +58,11 @@ final class Aftermath {
                 network.hasExtraBlocks() && !Boolean.FALSE.equals(scenario.spec().rollout().gates().blocks().early());
         switch (requestsBlocks && !dice.oneIn(4) ? 4 + dice.below(3) : dice.below(4)) {
             case 0 -> failOnProbation();
-            case 1 -> fleeACompletedRelease();
+            case 1 -> {
+                if (hasHistory) {
+                    fleeACompletedRelease();
+                }
+            }
             case 2 -> loseAVolume();
             case 3 -> editDuringAnOutage();
             case 4 -> spoilMidway();

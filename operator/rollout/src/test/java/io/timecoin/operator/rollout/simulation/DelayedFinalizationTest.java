@@ -29,7 +29,7 @@ class DelayedFinalizationTest {
     @Test
     void aMasternodeThatIsAwayAtTheEndOfTheProbationIsFinalizedWhenItIsBack() {
         rollout.network.breakHost("gold-3", true);
-        rollout.until(() -> requireNonNull(rollout.scenario.status().stable()).fallback().isEmpty())
+        rollout.until(() -> requireNonNull(rollout.scenario.status().stable()).fallbacks().isEmpty())
                 .run(Duration.ofMinutes(1));
         assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(1)))).as("while it is away").isEmpty();
 

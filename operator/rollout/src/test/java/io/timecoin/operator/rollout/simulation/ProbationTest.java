@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
@@ -71,6 +72,52 @@ class ProbationTest {
 
         rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
         assertThat(rollout.scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
+    }
+
+    @Test
+    void aFaultAfterTheBlockOnScheduleIsFoundOnAnIdleChain() {
+        rollout.run(Duration.ofSeconds(450)).upgrade(Behaviour.GOOD);
+        network.failAfter(Revision.of(rollout.scenario.spec()), Duration.ofMinutes(5), Behaviour.NEVER_SIGNS);
+        complete();
+
+        rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null || rollout.changed().isEmpty());
+
+        assertThat(rollout.changed()).isEmpty();
+    }
+
+    @Test
+    void restartsBeforeTheCompletionDoNotCount() {
+        rollout.upgrade(Behaviour.GOOD).untilChanged(2);
+        network.node("gold-0").restarts = 3;
+        complete();
+
+        assertThat(rollout.run(Duration.ofMinutes(1)).scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void aChangeThatCutItShortAndFailsGivesItBack() {
+        rollout.upgrade(Behaviour.GOOD);
+        complete();
+        rollout.scenario.upgrade("time-node:1.2.0", Behaviour.GOOD);
+        network.failAfter(Revision.of(rollout.scenario.spec()), Duration.ofMinutes(2), Behaviour.NEVER_APPROVES);
+        complete();
+
+        rollout.until(() -> rollout.scenario.rollout().step() == RolloutStep.ROLLED_BACK);
+
+        assertThat(requireNonNull(rollout.scenario.status().stable()).fallbacks()).hasSize(1);
+        rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
+    }
+
+    @Test
+    void aFaultKeepsTheUpgradeOpenAlsoWhileTheSpecNamesAFailedEdit() {
+        rollout.upgrade(Behaviour.GOOD);
+        complete();
+        rollout.scenario.upgrade("time-node:1.2.0", Behaviour.WRONG_NETWORK);
+        rollout.toEnd();
+
+        network.node("gold-1").behaviour = Behaviour.NEVER_APPROVES;
+
+        assertThat(rollout.run(Duration.ofMinutes(21)).scenario.rollout().finalizedAt()).isNull();
     }
 
     @Test

@@ -117,7 +117,7 @@ public final class LocalDriver implements AutoCloseable {
         TimeNetworkStatus status = network.status();
         Set<String> ids = new TreeSet<>();
         Optional.ofNullable(status.stable()).map(StableRevision::revision).ifPresent(ids::add);
-        Optional.ofNullable(status.stable()).flatMap(StableRevision::fallback).ifPresent(ids::add);
+        Optional.ofNullable(status.stable()).map(StableRevision::fallbacks).ifPresent(ids::addAll);
         Optional.ofNullable(status.rollout()).map(RolloutStatus::revision).ifPresent(ids::add);
         for (NodeFolder node : network.allNodes()) {
             node.assignment().map(Assignment::revision).ifPresent(ids::add);
