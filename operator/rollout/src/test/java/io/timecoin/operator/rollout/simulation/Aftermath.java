@@ -53,10 +53,9 @@ final class Aftermath {
                                 .put("progressDeadline", "10m")
                                 .withObject("/gates/blocks")
                                 .put("when", "Auto")
-                                .put("signedByUpgraded", true));
-        boolean requestsBlocks =
-                network.hasExtraBlocks() && !Boolean.FALSE.equals(scenario.spec().rollout().gates().blocks().early());
-        switch (requestsBlocks && !dice.oneIn(4) ? 4 + dice.below(3) : dice.below(4)) {
+                                .put("signedByUpgraded", true).put("early", true));
+        
+        switch (network.hasExtraBlocks() && !dice.oneIn(3) ? 4 + dice.below(3) : dice.below(4)) {
             case 0 -> failOnProbation();
             case 1 -> {
                 if (hasHistory) {
