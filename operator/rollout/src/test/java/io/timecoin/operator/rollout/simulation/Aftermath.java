@@ -53,8 +53,9 @@ final class Aftermath {
                                 .put("progressDeadline", "10m")
                                 .withObject("/gates/blocks")
                                 .put("when", "Auto")
-                                .put("signedByUpgraded", true).put("early", true));
-        
+                                .put("signedByUpgraded", true)
+                                .put("early", true));
+
         switch (network.hasExtraBlocks() && !dice.oneIn(3) ? 4 + dice.below(3) : dice.below(4)) {
             case 0 -> failOnProbation();
             case 1 -> {
