@@ -214,7 +214,7 @@ spec:
                       images before 1.7.0, or to rehearse a protocol upgrade. It can
                       change only while the image refuses the genesis. Default: that
                       of an existing genesis; for a new chain the newest.'
-                    maximum: 4.0
+                    maximum: 5.0
                     minimum: 1.0
                     type: integer
                   fundingSecret:

@@ -98,7 +98,7 @@ public record ChainSpec(
                 @Nullable JoinSpec join) {
 
     /** The newest rule set that this release can name in a genesis. */
-    public static final int NEWEST_RULE_SET = 4;
+    public static final int NEWEST_RULE_SET = 5;
 
     /** The first rule set under which votes are seats, which {@link Admission#ENDORSED} relies on. */
     private static final int RULE_SET_WITH_SEATS = 3;

@@ -73,6 +73,13 @@ class GenesisFileTest {
     }
 
     @Test
+    void aNewChainBeginsUnderTheNewestRuleSetThatItsImageKnows() {
+        assertThat(genesis(YAML).rules()).isEqualTo(RuleSet.NEWEST);
+        assertThat(genesis(YAML.replaceFirst("time-node:[0-9.]+", "time-node:1.7.0")).rules())
+                .isEqualTo(RuleSet.FOURTH);
+    }
+
+    @Test
     void anExplicitGenesisTimeIsKept() {
         Genesis genesis = genesis(YAML.replace("2s}", "2s, genesisTime: '2027-03-01T12:00:01Z'}"));
 
@@ -171,9 +178,9 @@ Collateral | Closed   | CLOSED
     @CsvSource({
         "Endorsed, 'admission: Closed', 'admission is Closed, but the genesis has Endorsed'",
         "Closed, 'admission: Endorsed', 'admission is Endorsed, but the genesis has Closed'",
-        "Closed, 'firstRuleSet: 1', 'set it to 4'",
+        "Closed, 'firstRuleSet: 1', 'set it to 5'",
         "Endorsed, 'admission: Endorsed',",
-        "Endorsed, 'firstRuleSet: 4',",
+        "Endorsed, 'firstRuleSet: 5',",
         "Collateral, 'admission: Closed',"
     })
     void anEditThatContradictsTheGenesisIsNamed(String created, String edit, String message) {
