@@ -69,7 +69,7 @@ class HistoryIT {
 
             cluster.apply(underFirstRuleSet(), Behaviour.GOOD);
 
-            assertThat(cluster.awaitCondition("Ready", "GenesisDiffers").getMessage()).contains("set it to 4");
+            assertThat(cluster.awaitCondition("Ready", "GenesisDiffers").getMessage()).contains("set it to 5");
             assertThat(cluster.find(ConfigMap.class, NAMES.genesis()).orElseThrow().getData())
                     .isEqualTo(genesis.getData());
         }
