@@ -3,7 +3,6 @@ package io.timecoin.e2e;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.app.runtime.Node;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.timenet.state.NetworkFolder;
 import java.io.IOException;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.SharedImages;
 import io.timecoin.e2e.Timenet;
-import io.timecoin.node.consensus.TestNetwork;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
 import io.timecoin.operator.platform.kubernetes.Names;
