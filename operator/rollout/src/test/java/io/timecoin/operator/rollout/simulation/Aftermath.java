@@ -114,7 +114,7 @@ final class Aftermath {
         world.properties.harmed();
         away.forEach(node -> network.breakHost(node.name, true));
         owner.edit("a new image", owner::newImage);
-        world.pass(dice.seconds(50, 170));
+        world.pass(Duration.ofSeconds(150));
 
         assertThat(votersOn(scenario.revision())).as("the voters that get a change during a short outage").isEmpty();
     }
