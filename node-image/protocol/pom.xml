@@ -46,6 +46,14 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <excludes>
+              <!-- A height gives no time on a chain with extra blocks. The changelog has the upgrade step. -->
+              <exclude>io.timecoin.node.chain.Genesis#slotTime(long)</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
       </plugin>
       <!-- Golden vectors and the readers of the manual are shared with the tests of other modules. -->
       <plugin>

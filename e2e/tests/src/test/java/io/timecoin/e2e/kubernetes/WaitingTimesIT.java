@@ -36,19 +36,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class WaitingTimesIT {
     private static final int UPGRADES = 5;
 
-    /** The CPU request is small, so that all Pods fit on two cores. */
-    private static final String MANIFEST =
-            """
-            apiVersion: time-coin.io/v1alpha1
-            kind: TimeNetwork
-            metadata: {name: testnet, namespace: %s}
-            spec:
-              image: time-node:1.8.0
-              chain: {network: %s}
-              masternodes:
-                - {name: gold, tier: %s, replicas: %d, storage: {reclaim: Delete}, resources: {requests: {cpu: 50m}}}
-            """;
-
     private final TestCluster cluster;
     private final TestNetwork network;
 
@@ -130,8 +117,20 @@ class WaitingTimesIT {
                                 voter + " to count", () -> network.node(voter).filter(NodeStatus::counts).isPresent()));
     }
 
+    /** The CPU request is small, so that all Pods fit on two cores. */
     private void start(String type) {
-        network.apply(MANIFEST.formatted(network.namespace(), type, type.equals("Mainnet") ? "Bronze" : "Free", 4));
+        network.apply(
+                """
+                apiVersion: time-coin.io/v1alpha1
+                kind: TimeNetwork
+                metadata: {name: testnet, namespace: %s}
+                spec:
+                  image: time-node:1.8.0
+                  chain: {network: %s}
+                  masternodes:
+                    - {name: gold, tier: %s, replicas: 4, storage: {reclaim: Delete}, resources: {requests: {cpu: 50m}}}
+                """
+                        .formatted(network.namespace(), type, type.equals("Mainnet") ? "Bronze" : "Free"));
         time("the start of a " + type, network::awaitComplete);
     }
 
