@@ -119,7 +119,7 @@ class ProofTest {
                                     pool.withObject("/resources/limits").put("memory", "4Gi");
                                     pool.withObject("/nodeSelector").put("disk", "fast");
                                 }));
-        long height = rollout.network.height();
+        long height = withoutExtraBlocks(rollout).network.height();
 
         assertThat(rollout.upgrade(Behaviour.GOOD).toEnd()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.network.height()).isEqualTo(height + 2);
@@ -181,7 +181,7 @@ class ProofTest {
     @ParameterizedTest
     @CsvSource({"GOOD, GOOD, COMPLETE", "NEVER_SIGNS, NEVER_SIGNS, FAILED"})
     void aWaveLeavesRoomForAnUnprovenNewcomerWhoseRegistrationIsSent(Behaviour pool, Behaviour image, RolloutStep end) {
-        ObservedRollout rollout = running(4);
+        ObservedRollout rollout = withoutExtraBlocks(running(4));
         rollout.scenario.edit(tree -> addPool(tree, "extra", 1).withObject("/labels").put("team", "b"));
         rollout.network.define(Revision.of(rollout.scenario.spec()), "extra", pool);
         rollout.until(() -> rollout.scenario.operator.actions().contains(new Action.Register("extra-0")));
@@ -310,7 +310,7 @@ class ProofTest {
 
     @Test
     void norForTheOneThatWouldRegisterAnUnprovenNewcomer() {
-        ObservedRollout rollout = running(4);
+        ObservedRollout rollout = withoutExtraBlocks(running(4));
         rollout.scenario.edit(tree -> addPool(tree, "extra", 1).withObject("/labels").put("team", "b"));
         rollout.until(() -> rollout.scenario.operator.actions().contains(new Action.Register("extra-0")));
         rollout.network.nodes().forEach(node -> node.proposes = false);
@@ -403,7 +403,7 @@ class ProofTest {
 
     @Test
     void norDoesItBringBackTheImageThatTheOwnerFled() {
-        ObservedRollout rollout = running(4);
+        ObservedRollout rollout = withoutExtraBlocks(running(4));
         rollout.upgrade(Behaviour.GOOD).toEnd();
         rollout.scenario.upgrade("time-node:1.0.0", Behaviour.GOOD);
 
@@ -506,6 +506,12 @@ class ProofTest {
         rollout.scenario.comparingTemplates();
         rollout.network.admitMasternodes();
         rollout.network.seats.byMotion = true;
+        return rollout;
+    }
+
+    /** For the situations that last only because a block waits for its slot. */
+    private static ObservedRollout withoutExtraBlocks(ObservedRollout rollout) {
+        rollout.network.follow(4);
         return rollout;
     }
 
