@@ -387,6 +387,21 @@ tests:
               summary: The scheduled backup failed or is overdue
               action: Read the BackedUp condition in kubectl describe tnet, and check the backup Job's events and log.
               runbook: docs/backups.md#schedule-backups-on-kubernetes
+  - name: a continuous backup that falls behind says by how much, and a restart of its Pod is not reported
+    interval: 1m
+    input_series:
+      - {series: 'time_operator_backup_lag_seconds{namespace="chain", network="late"}', values: 20+60x5}
+      - {series: 'time_operator_backup_lag_seconds{namespace="chain", network="restarted"}', values: 20 20 80 20 20 20}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: TimeBackupLagging}
+      - eval_time: 3m
+        alertname: TimeBackupLagging
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: chain, network: late}
+            exp_annotations:
+              summary: A restore would lose the last 3m 20s of payments
+              action: Read the cause in the BackupCurrent condition in kubectl describe tnet, and check the object store.
+              runbook: docs/backups.md#upload-backups-to-an-object-store
   - name: the operator is absent when its last replica fails or has no target, and not before
     interval: 1m
     input_series:

@@ -219,6 +219,15 @@ spec:
             summary: The scheduled backup failed or is overdue
             action: Read the BackedUp condition in kubectl describe tnet, and check the backup Job's events and log.
             runbook: docs/backups.md#schedule-backups-on-kubernetes
+        - alert: TimeBackupLagging
+          # The metric is absent while the network hibernates with everything uploaded.
+          expr: max by (namespace, network) (time_operator_backup_lag_seconds) > 60
+          for: 2m
+          labels: {severity: warning}
+          annotations:
+            summary: A restore would lose the last {{ $value | humanizeDuration }} of payments
+            action: Read the cause in the BackupCurrent condition in kubectl describe tnet, and check the object store.
+            runbook: docs/backups.md#upload-backups-to-an-object-store
         - alert: TimeRolloutFailed
           # The first failure creates the series, which increase() does not count.
           expr: >-

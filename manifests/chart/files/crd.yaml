@@ -68,6 +68,11 @@ spec:
                     maxLength: 253
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
+                  continuous:
+                    description: 'Whether new blocks and final payments also reach
+                      the objectStore within 60 seconds. It needs nodes of 1.8.0 or
+                      newer. Default: true.'
+                    type: boolean
                   keep:
                     default: 7
                     description: Number of backups to keep.
@@ -85,6 +90,13 @@ spec:
                       type: string
                     maxItems: 8
                     type: array
+                  mirrorSize:
+                    description: 'Size of the volume with the continuous backup''s
+                      copy of the chain. Default: that of the largest volume of a
+                      masternode.'
+                    maxLength: 12
+                    pattern: ^[1-9][0-9]{0,9}(Ki|Mi|Gi|Ti|k|M|G|T)?$
+                    type: string
                   objectStore:
                     description: Object store to which every backup is uploaded; the
                       claim is then a cache.
@@ -1819,6 +1831,14 @@ spec:
                     maxLength: 253
                     pattern: ^[-_A-Za-z0-9]+(/[-_A-Za-z0-9]+)*$
                     type: string
+                  lastEntry:
+                    description: 'Entry of the continuous backup at which the restore
+                      ends, as BRANCH/ENTRY.log, or none for the full copy alone.
+                      All later blocks and payments are lost. Default: the newest
+                      entry.'
+                    maxLength: 96
+                    pattern: ^(none|[0-9]+-[0-9a-f]{16}/[0-9]{12}-[0-9]{13}-[0-9a-f]{16}[.]log)$
+                    type: string
                   objectStore:
                     description: Object store that holds the backup, instead of claimName.
                     properties:
@@ -1900,6 +1920,9 @@ spec:
                 - message: 'set either claimName or objectStore: a restore reads one
                     of them'
                   rule: has(self.claimName) != has(self.objectStore)
+                - message: 'lastEntry needs objectStore: a claim has no continuous
+                    backup'
+                  rule: '!has(self.lastEntry) || has(self.objectStore)'
               rollout:
                 default:
                   strategy: Parallel
@@ -2579,9 +2602,10 @@ spec:
                   or Stalled while true; Seated and FaultTolerant on an open chain
                   from rule set 3 on; Hibernated while spec.hibernate names masternodes;
                   DiskSpaceAvailable once nodes report their disks; VolumesMatch and
-                  MasternodesSpread on Kubernetes; BackedUp, KeysBackedUp and ConsoleAvailable
-                  where the spec asks for them; ProtocolUpgradable, VariablesApplied,
-                  RewardsSpendable, Monitored and FundingKeyAvailable only while false.
+                  MasternodesSpread on Kubernetes; BackedUp, BackupCurrent, KeysBackedUp
+                  and ConsoleAvailable where the spec asks for them; ProtocolUpgradable,
+                  VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable
+                  only while false.
                 items:
                   properties:
                     lastTransitionTime:

@@ -11,6 +11,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Configures scheduled backups of the chain. */
@@ -32,11 +33,24 @@ public record BackupSpec(
         @JsonPropertyDescription(
                         "X25519 public keys of age, as age-keygen prints them without options; post-quantum, plugin and SSH keys do not work. Each backup then carries the generated keys and the genesis, encrypted so that any one of the private keys opens them. A new Mainnet with generated keys needs one.")
                 @Size(max = 8)
-                List<@Pattern("^age1[02-9ac-hj-np-z]{58}$") @Size(max = 62) String> keyRecipients) {
+                List<@Pattern("^age1[02-9ac-hj-np-z]{58}$") @Size(max = 62) String> keyRecipients,
+        @JsonPropertyDescription(
+                        "Whether new blocks and final payments also reach the objectStore within 60 seconds. It needs nodes of 1.8.0 or newer. Default: true.")
+                @Nullable Boolean continuous,
+        @JsonPropertyDescription(
+                        "Size of the volume with the continuous backup's copy of the chain. Default: that of the largest volume of a masternode.")
+                @Pattern(StorageSpec.QUANTITY)
+                @Size(max = 12)
+                @Nullable String mirrorSize) {
     public BackupSpec {
         requireNonNull(schedule, "spec.backup.schedule");
         requireNonNull(claimName, "spec.backup.claimName");
         keep = requireNonNullElse(keep, 7);
         keyRecipients = keyRecipients == null ? List.of() : List.copyOf(keyRecipients);
+    }
+
+    /** Returns the store of the continuous backup; empty if there is none. */
+    public Optional<ObjectStoreSpec> continuousStore() {
+        return Optional.ofNullable(objectStore).filter(_ -> !Boolean.FALSE.equals(continuous));
     }
 }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "has(self.claimName) != has(self.objectStore)",
         message = "set either claimName or objectStore: a restore reads one of them")
+@ValidationRule(
+        value = "!has(self.lastEntry) || has(self.objectStore)",
+        message = "lastEntry needs objectStore: a claim has no continuous backup")
 public record RestoreSpec(
         @JsonPropertyDescription("PersistentVolumeClaim that holds the backup.")
                 @Pattern("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
@@ -30,7 +33,12 @@ public record RestoreSpec(
                 @Required
                 Boolean rewind,
         @JsonPropertyDescription("Object store that holds the backup, instead of claimName.")
-                @Nullable ObjectStoreSpec objectStore) {
+                @Nullable ObjectStoreSpec objectStore,
+        @JsonPropertyDescription(
+                        "Entry of the continuous backup at which the restore ends, as BRANCH/ENTRY.log, or none for the full copy alone. All later blocks and payments are lost. Default: the newest entry.")
+                @Pattern("^(none|[0-9]+-[0-9a-f]{16}/[0-9]{12}-[0-9]{13}-[0-9a-f]{16}[.]log)$")
+                @Size(max = 96)
+                @Nullable String lastEntry) {
     public RestoreSpec {
         if (objectStore == null) {
             requireNonNull(claimName, "spec.restore.claimName");

@@ -37,7 +37,7 @@ public record TimeNetworkStatus(
         @JsonPropertyDescription("Status of each masternode. Above 60, only unhealthy ones are listed.")
                 List<MemberStatus> members,
         @JsonPropertyDescription(
-                        "Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal, VersionsMatch, RolloutComplete, Scaled, Degraded, Settled; Reconciling or Stalled while true; Seated and FaultTolerant on an open chain from rule set 3 on; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable once nodes report their disks; VolumesMatch and MasternodesSpread on Kubernetes; BackedUp, KeysBackedUp and ConsoleAvailable where the spec asks for them; ProtocolUpgradable, VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable only while false.")
+                        "Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal, VersionsMatch, RolloutComplete, Scaled, Degraded, Settled; Reconciling or Stalled while true; Seated and FaultTolerant on an open chain from rule set 3 on; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable once nodes report their disks; VolumesMatch and MasternodesSpread on Kubernetes; BackedUp, BackupCurrent, KeysBackedUp and ConsoleAvailable where the spec asks for them; ProtocolUpgradable, VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable only while false.")
                 List<Condition> conditions,
         @JsonPropertyDescription(
                         "Unspent collateral that a pool's collateralAddress owns, also after its masternode or pool is removed. Lists at most 100 outputs, released ones first.")

@@ -39,6 +39,7 @@ class DisasterRecoveryIT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String PAYEE = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
     private static final String ENV_VALUE = "planted-env-value";
+    private static final String BY_HAND = "reference/recovery-reference.md";
     private static final String WRONG_KEY = "planted-wrong-key";
 
     private final Path folder;
@@ -96,7 +97,7 @@ class DisasterRecoveryIT {
         createCredentials(TestStore.SECRET_KEY);
         network.apply(
                 yaml(cold, 1)
-                        + "  backup: {schedule: '@yearly', claimName: backups, objectStore: %s, keyRecipients: [%s]}\n"
+                        + "  backup: {schedule: '@yearly', claimName: backups, objectStore: %s, keyRecipients: [%s], continuous: false}\n"
                                 .formatted(objectStore(), shell("age-keygen -y owner.key")));
         awaitCollateral(CollateralState.LOCKED);
         pay(cold, "500");
@@ -111,13 +112,15 @@ class DisasterRecoveryIT {
 
     /** The first attempt has the wrong credentials. */
     private void restore(String cold) {
-        String savedByHand =
-                shell(manual("disaster-recovery.md", "kubectl create -f keys.json") + " --dry-run=server -o name");
-        shell(withKeys(manual("disaster-recovery.md", "kubectl create secret generic s3"), WRONG_KEY));
+        String savedByHand = shell(manual(BY_HAND, "kubectl create -f keys.json") + " --dry-run=server -o name");
+        shell(withKeys(manual(BY_HAND, "kubectl create secret generic s3"), WRONG_KEY));
         String keys = store.rclone("cat", "store:backups", "--include=keys.json.gz.age").strip();
         shell("cat > keys.json.gz.age <<END\n%s\nEND".formatted(keys));
         String fromBackup = shell(manual("disaster-recovery.md", "age --decrypt") + " -o name");
-        assertThat(fromBackup.lines()).containsExactlyInAnyOrderElementsOf(savedByHand.lines().toList());
+        assertThat(fromBackup.lines())
+                .as("all but the clients' tokens")
+                .containsExactlyInAnyOrderElementsOf(
+                        savedByHand.lines().filter(name -> !name.endsWith("-rpc-client")).toList());
         assertThat(store.rclone("cat", "store:backups/testnet", "--include=/*/genesis.json"))
                 .isEqualToIgnoringNewLines(
                         network.kubectl("get", "configmap/testnet-genesis", "-o", "jsonpath={.data.genesis\\.json}"));

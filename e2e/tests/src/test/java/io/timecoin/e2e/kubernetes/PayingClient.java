@@ -22,7 +22,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -48,6 +50,7 @@ final class PayingClient implements AutoCloseable {
     private final Address address;
     private final Queue<Coin> coins = new ArrayDeque<>();
     private final List<Hash> accepted = new CopyOnWriteArrayList<>();
+    private final Map<Hash, Instant> seenFinal = new ConcurrentHashMap<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final AtomicLong longestGapNanos = new AtomicLong();
@@ -99,7 +102,7 @@ final class PayingClient implements AutoCloseable {
                         () -> {
                             longestGapNanos.accumulateAndGet(System.nanoTime() - lastProgress.get(), Math::max);
                             while (finalized.get() < accepted.size() && isFinal(accepted.get(finalized.get()))) {
-                                finalized.incrementAndGet();
+                                seenFinal.put(accepted.get(finalized.getAndIncrement()), Instant.now());
                                 lastProgress.set(System.nanoTime());
                             }
                         },
@@ -111,6 +114,11 @@ final class PayingClient implements AutoCloseable {
     /** The longest time without a further final payment since {@link #timeFinality}, to within two payments. */
     Duration longestGap() {
         return Duration.ofNanos(longestGapNanos.get());
+    }
+
+    /** Returns when each payment was first seen to be final, since {@link #timeFinality}. */
+    Map<Hash, Instant> seenFinal() {
+        return Map.copyOf(seenFinal);
     }
 
     private boolean isFinal(Hash txid) {

@@ -103,6 +103,12 @@ final class TestStore implements AutoCloseable {
         return "http://minio.%s.svc:%d".formatted(namespace, PORT);
     }
 
+    /** Takes the server out of its Service, or puts it back. It keeps its objects. */
+    void setReachable(boolean isReachable) {
+        cluster.kubectl(
+                "-n", namespace, "label", "--overwrite", "pod/minio", "app=" + (isReachable ? "minio" : "away"));
+    }
+
     /** Runs rclone, to which the server is {@code store:}, and returns its output. */
     String rclone(String... arguments) {
         try (LocalPortForward forward =

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Live, read-only view of the mempool. Only the thread that owns {@link Finality} may use it. */
 public final class MempoolView implements KnownPayments {
@@ -160,6 +161,16 @@ public final class MempoolView implements KnownPayments {
     /** Returns all mempool transactions in arrival order. */
     public List<PendingView> pending() {
         return mempool.all().stream().filter(PendingTransaction::isUnconfirmed).map(this::view).toList();
+    }
+
+    /** Returns the payments that are final and in no block, parents first. */
+    public List<Transaction> finalPayments() {
+        return Stream.concat(
+                        mempool.certified().stream(),
+                        mempool.uncertified().stream().filter(PendingTransaction::isFinal))
+                .filter(PendingTransaction::isUnconfirmed)
+                .map(PendingTransaction::transaction)
+                .toList();
     }
 
     /** Returns the stored certificate of a transaction, which may already be in a block. */

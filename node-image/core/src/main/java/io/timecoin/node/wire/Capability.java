@@ -47,5 +47,8 @@ public final class Capability {
     /** Reads {@link ExtensionMessage.ExtraBlockRequest}. */
     public static final String EXTRA_BLOCKS = "extra-blocks/1";
 
+    /** Answers {@link FinalityMessage.GetFinalTxids}. */
+    public static final String FINAL_TXIDS = "final-txids/1";
+
     private Capability() {}
 }

@@ -65,6 +65,25 @@ public sealed interface FinalityMessage extends Message {
         }
     }
 
+    /**
+     * Requests the receiver's {@link FinalTxids}. Sent only to peers that announced {@link Capability#FINAL_TXIDS}.
+     *
+     * @param request any number, which the response repeats
+     */
+    record GetFinalTxids(long request) implements FinalityMessage {}
+
+    /**
+     * The payments that the sender calls final, and that are in none of its blocks; parents first.
+     *
+     * @param firstSet names the sender's branch
+     * @param height of its newest block
+     */
+    record FinalTxids(long request, long firstSet, long height, List<Hash> txids) implements FinalityMessage {
+        public FinalTxids {
+            txids = List.copyOf(txids);
+        }
+    }
+
     /** The response to {@link GetFinality}: the requested transactions that the sender has, as many as fit. */
     record FinalityProofs(List<FinalityProof> proofs) implements FinalityMessage {
         public FinalityProofs {

@@ -71,6 +71,9 @@ public final class WireLimits {
     /** Transactions that one message approves, requests or proves. */
     public static final int APPROVALS = 1_024;
 
+    /** The txids of final payments in one list: a full mempool. */
+    public static final int FINAL_TXIDS = 50_000;
+
     /** Depth of the Merkle path from a transaction to the root that an approval signs. */
     public static final int PATH = 10;
 

@@ -243,6 +243,8 @@ class ExtensionLinesTest {
                 lockReports(Optional.empty()),
                 lockReports(Optional.of(new Signature(SIGNATURE))),
                 new GetLockReports(2),
+                new FinalityMessage.GetFinalTxids(3),
+                new FinalityMessage.FinalTxids(3, 0, 7, List.of(HASH)),
                 new GetFinality(List.of(HASH)),
                 new FinalityProofs(
                         List.of(

@@ -5,11 +5,13 @@ import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.api.text.SecretMask;
 import io.timecoin.api.text.TextLocale;
 import io.timecoin.node.app.command.ArchiveCommand;
+import io.timecoin.node.app.command.CheckBackupCommand;
 import io.timecoin.node.app.command.ConfigCommand;
 import io.timecoin.node.app.command.DataCommand;
 import io.timecoin.node.app.command.InitCommand;
 import io.timecoin.node.app.command.InspectCommand;
 import io.timecoin.node.app.command.KeysCommand;
+import io.timecoin.node.app.command.MirrorCommand;
 import io.timecoin.node.app.command.NodeExitCode;
 import io.timecoin.node.app.command.RunCommand;
 import io.timecoin.node.app.command.SnapshotCommand;
@@ -45,6 +47,8 @@ import picocli.CommandLine.IVersionProvider;
             InspectCommand.class,
             DataCommand.CreateBackup.class,
             ArchiveCommand.class,
+            MirrorCommand.class,
+            CheckBackupCommand.class,
             DataCommand.Restore.class,
             DataCommand.Verify.class,
             SnapshotCommand.class,

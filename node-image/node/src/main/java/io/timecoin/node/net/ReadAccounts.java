@@ -430,6 +430,7 @@ public final class ReadAccounts {
                     BlockMessage.BlockRequest _,
                     ExtensionMessage.GetCertifiedBlocks _,
                     ExtensionMessage.GetBlockProposal _,
+                    FinalityMessage.GetFinalTxids _,
                     GenesisMessage.GetGenesis _,
                     TransactionMessage.GetPendingTransactions _ ->
                     true;

@@ -9,6 +9,8 @@ import io.timecoin.operator.controller.console.ManagedConsole;
 import io.timecoin.operator.controller.identity.FundingKey;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.jobs.BackupHealth;
+import io.timecoin.operator.controller.jobs.BackupLag;
+import io.timecoin.operator.controller.jobs.ContinuousBackup;
 import io.timecoin.operator.controller.jobs.ScheduledBackups;
 import io.timecoin.operator.controller.jobs.SealedKeys;
 import io.timecoin.operator.controller.observe.ClusterView;
@@ -20,10 +22,12 @@ import io.timecoin.operator.controller.storage.UnboundClaims;
 import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.PlaceholderAddress;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,10 +74,8 @@ record AuxiliaryResources(
         new VolumeLoss(network, cluster, applier).markVolumes();
         NodeEnvironment.ignored(network).ifPresent(results::add);
         PlaceholderAddress.warning(network.getSpec()).ifPresent(results::add);
-        Optional<RevisionContent> stable =
-                Optional.ofNullable(stored.stable()).map(StableRevision::revision).flatMap(revisions::find);
         SealedKeys.State keys = new SealedKeys(network, cluster, applier).reconcile(members);
-        report(backups().reconcile(stable, keys.fingerprint())).ifPresent(results::add);
+        report(backups().reconcile(stable(revisions), keys.fingerprint())).ifPresent(results::add);
         keys.condition().ifPresent(results::add);
         new ManagedConsole(network, cluster, applier, operator.ownImage())
                 .reconcile(members.masternodes())
@@ -83,11 +85,46 @@ record AuxiliaryResources(
         return results;
     }
 
+    /** Reconciles the continuous backup, which depends on the release that the nodes report. */
+    ContinuousBackup.Outcome reconcileLog(NetworkMembers members, Revisions revisions, Observation observed) {
+        ContinuousBackup.Outcome outcome = log().reconcile(stable(revisions), observed, began(members));
+        operator.metrics().exportBackupLag(network, outcome.lag().flatMap(BackupLag::completeUntil));
+        return outcome;
+    }
+
+    private Optional<ConditionResult> observeLog(NetworkMembers members) {
+        Optional<BackupLag> lag = log().observe(began(members));
+        operator.metrics().exportBackupLag(network, lag.flatMap(BackupLag::completeUntil));
+        return lag.map(BackupLag::result);
+    }
+
+    private ContinuousBackup log() {
+        return new ContinuousBackup(
+                network,
+                cluster,
+                applier,
+                stored,
+                operator.ownImage(),
+                operator.caches().uploaders(),
+                operator.clock().instant());
+    }
+
+    private Instant began(NetworkMembers members) {
+        return members.genesis()
+                .map(genesis -> Instant.ofEpochSecond(genesis.genesisTime()))
+                .orElseGet(() -> Timestamps.createdAt(network));
+    }
+
+    private Optional<RevisionContent> stable(Revisions revisions) {
+        return Optional.ofNullable(stored.stable()).map(StableRevision::revision).flatMap(revisions::find);
+    }
+
     /** Returns the conditions that can be evaluated without writing anything. */
     List<ConditionResult> observe(NetworkMembers members) {
         return Stream.of(
                         new VolumeLoss(network, cluster, applier).find().or(this::reclaimRefusal),
                         report(backups().observe()),
+                        observeLog(members),
                         new FundingKey(network, cluster, applier).checkForLoss(members),
                         placement())
                 .flatMap(Optional::stream)

@@ -2,6 +2,7 @@ package io.timecoin.operator.controller;
 
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.operator.controller.jobs.UploaderPoll;
 import io.timecoin.operator.controller.membership.RegistrationAttempt;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.resources.NodeConfigFile;
@@ -20,6 +21,7 @@ import io.timecoin.operator.platform.kubernetes.FundingLeases;
  * @param attempts per key Secret: the masternode's last attempt to register or deregister
  * @param consoleOutcomes per console ConfigMap: the outcome of its request
  * @param notices per Pod: what its current process was last told about its claim
+ * @param uploaders up to when the continuous backups were complete
  * @param leases since when other holders have had the networks' funding Leases
  */
 record Caches(
@@ -32,6 +34,7 @@ record Caches(
         VersionCache<RegistrationAttempt> attempts,
         VersionCache<String> consoleOutcomes,
         VersionCache<VolumeNotices.Sent> notices,
+        UploaderPoll uploaders,
         FundingLeases leases) {
     Caches() {
         this(
@@ -44,6 +47,7 @@ record Caches(
                 new VersionCache<>(),
                 new VersionCache<>(),
                 new VersionCache<>(),
+                new UploaderPoll(),
                 new FundingLeases());
     }
 }

@@ -7,6 +7,7 @@ import io.timecoin.operator.controller.jobs.BackupTransfer;
 import io.timecoin.operator.controller.objectstore.BackupKeysFile;
 import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
 import io.timecoin.operator.controller.objectstore.ObjectStoreException;
+import io.timecoin.operator.platform.kubernetes.StoreOptions;
 import java.io.IOException;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public final class OperatorMain {
         }
         try {
             switch (arguments[0]) {
-                case ObjectStoreCommand.UPLOAD, ObjectStoreCommand.DOWNLOAD ->
+                case ObjectStoreCommand.UPLOAD, ObjectStoreCommand.UPLOAD_LOG, StoreOptions.DOWNLOAD ->
                         System.out.println(ObjectStoreCommand.run(List.of(arguments)));
                 case BackupKeysFile.COMMAND -> System.out.println(BackupKeysFile.run(List.of(arguments)));
                 default -> BackupTransfer.run(List.of(arguments));

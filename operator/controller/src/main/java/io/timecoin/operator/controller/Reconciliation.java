@@ -19,8 +19,10 @@ import io.timecoin.operator.controller.identity.JoinedGenesisFetcher;
 import io.timecoin.operator.controller.identity.KeySecrets;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.identity.Provenance;
+import io.timecoin.operator.controller.jobs.BackupLag;
 import io.timecoin.operator.controller.jobs.BackupRestore;
 import io.timecoin.operator.controller.jobs.ClusterUserChecks;
+import io.timecoin.operator.controller.jobs.ContinuousBackup;
 import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
@@ -71,7 +73,8 @@ import org.slf4j.LoggerFactory;
  *   <li>Observe: read the Pods and StatefulSets, poll each masternode's status, tell new processes their claim, and fit
  *       the disruption budgets to the result. During a rollout, call the masternodes as a client, and run the user's
  *       Job.
- *   <li>Expand volumes: grow the claims to the size of the spec, as far as the observed masternodes allow.
+ *   <li>Expand volumes: grow the claims to the size of the spec, as far as the observed masternodes allow. Then
+ *       reconcile the continuous backup.
  *   <li>Decide: {@link Rollout#decide} computes the next status and a list of actions, without any I/O.
  *   <li>Maintain: run the repair Job and look up the collateral, and add both to that status.
  *   <li>Store: write that status and its checkpoint, and delete the Jobs of a preflight that has ended. After a
@@ -174,6 +177,8 @@ final class Reconciliation {
         history().record(observed);
         new Budgets(network, cluster, applier).apply(members, observed);
         auxiliary.addFirst(auxiliary().reconcileVolumes(classes, observed));
+        ContinuousBackup.Outcome backup = auxiliary().reconcileLog(members, revisions, observed);
+        backup.lag().map(BackupLag::result).ifPresent(auxiliary::add);
         Instant now = operator.clock().instant();
         Decision decided = Rollout.decide(resolved(members), observed, status.stored(), now);
         TimeNetworkStatus maintained = maintain(decided.status(), members);
@@ -182,7 +187,7 @@ final class Reconciliation {
         if (!store(decision, auxiliary)) {
             return RequeueDelays.IMMEDIATE;
         }
-        act(decision, members);
+        act(decision, members, backup.awaitsKeys());
         return publisher.clearIncident(decision.status())
                 ? RequeueDelays.after(decision, resolved(members).getSpec().chain().blockInterval().duration())
                 : RequeueDelays.IMMEDIATE;
@@ -319,14 +324,18 @@ final class Reconciliation {
     /**
      * Executes the actions, and then reverts manual changes to the StatefulSets. It skips the latter if an action has
      * changed a workload, because the cache does not show that change yet.
+     *
+     * @param holdsRegistrations whether the continuous backup has yet to see the newest keys
      */
-    private void act(Decision decision, NetworkMembers members) throws IncidentException {
+    private void act(Decision decision, NetworkMembers members, boolean holdsRegistrations) throws IncidentException {
         StatefulSetManager sets = statefulSets(members);
         ActionExecutor executor =
                 new ActionExecutor(
                         network, cluster, applier, sets, registrations(members), publisher.events(), operator);
         for (Action action : decision.actions()) {
-            executor.act(action, decision.status());
+            if (!(holdsRegistrations && action instanceof Action.Register)) {
+                executor.act(action, decision.status());
+            }
         }
         if (decision.actions().stream().noneMatch(ActionExecutor::changesWorkloads)) {
             sets.repair(decision.status());

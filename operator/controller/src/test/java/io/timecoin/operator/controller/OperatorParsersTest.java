@@ -8,6 +8,10 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.Percent;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.TimeSpan;
+import io.timecoin.node.backup.BlockId;
+import io.timecoin.node.backup.BranchName;
+import io.timecoin.node.backup.LogEntry;
+import io.timecoin.node.backup.LogName;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PrivateKeyText;
@@ -61,6 +65,21 @@ spec:
                 text("endpoint of an object store", endpoint -> location("s3://bucket", endpoint), "https://[::1]:9000")
                         .refusingWith(ObjectStoreException.class),
                 text("request for a page", target -> page.read(URI.create("/a" + target)), "/%2Fb?c=1&d=%20"),
+                binary(
+                        "entry of a continuous backup",
+                        LogEntry::fromBytes,
+                        new LogEntry(
+                                        new BranchName(0, HEX.substring(0, 16)),
+                                        Optional.of(LogName.of(1, 1, Bytes.EMPTY, LogName.Kind.ENTRY)),
+                                        new BlockId(1, Hash.ZERO),
+                                        List.of(new LogEntry.LoggedBlock(Hash.ZERO, Bytes.utf8("a"), Bytes.utf8("b"))),
+                                        List.of(
+                                                new LogEntry.LoggedPayment(
+                                                        Hash.ZERO, Bytes.utf8("c"), Bytes.utf8("d"))),
+                                        Optional.empty(),
+                                        true)
+                                .toBytes()),
+                text("name in a log", LogName::parse, "000000000412-1793502000000-0123456789abcdef.log"),
                 binary(
                         "manifest of a backup",
                         hidden("io.timecoin.operator.controller.objectstore.Manifest", "parse", Hash.fromHex(HEX)),

@@ -256,6 +256,29 @@ public final class KubernetesPlatform implements Platform {
                 .toList();
     }
 
+    /** Gets the cluster ready for Pods of a new network, and returns the node image as those name it. */
+    public String prepareFor(NetworkManifest manifest) {
+        start();
+        String image = wanted(Optional.empty(), manifest, _ -> {}).getSpec().image();
+        prepare(image);
+        ensureNamespace();
+        return image;
+    }
+
+    /**
+     * Returns the image of the operator that watches the namespace.
+     *
+     * @throws CommandException if the user may not read its Deployment
+     */
+    public String operatorImage() {
+        return InstalledOperators.find(client(), namespace)
+                .watching()
+                .map(operator -> operator.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
+                .orElseThrow(() ->
+                        CommandException.failed(
+                                "cannot find the operator's image, which downloads the backup: get the permission to list its Deployment, or follow the steps with kubectl in docs/disaster-recovery.md"));
+    }
+
     /** Loads the operator and node images, and installs the operator. */
     private void prepare(String image) {
         ClusterImages images = new ClusterImages(context, cluster, client());

@@ -72,7 +72,7 @@ public final class TimenetCommand {
                             new Task("Change", "plan", "pause", "resume", "promote", "rollback", "wait", "image"),
                             new Task("Inspect", "ls", "history", "console", "logs", "report"),
                             new Task("Share a chain", "join", "endorse"),
-                            new Task("Repair", "start", "node", "recover"),
+                            new Task("Repair", "start", "node", "recover", "restore"),
                             new Task("Test", "faucet", "load", "stop", "kill", "check", "compose"),
                             new Task("In a checkout", "test", "sim", "bench", "release")),
                     List.of(
@@ -103,7 +103,6 @@ public final class TimenetCommand {
                     Map.entry("destroy", "down --help"),
                     Map.entry("backup", "node NODE backup DIR"),
                     Map.entry("archive", "node NODE archive DIR"),
-                    Map.entry("restore", "node NODE restore --help"),
                     Map.entry("inspect", "node NODE inspect"));
 
     private TimenetCommand() {}
@@ -144,6 +143,7 @@ public final class TimenetCommand {
                                 new Wait(context),
                                 new ShowHistory(context),
                                 new Recover(context),
+                                new RestoreNetwork(context),
                                 new Logs(context),
                                 new WriteReport(context),
                                 new Kill(context),

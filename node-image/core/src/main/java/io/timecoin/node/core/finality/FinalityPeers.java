@@ -146,6 +146,13 @@ public final class FinalityPeers {
                 .toList();
     }
 
+    /** Returns the peers that list their final payments: the voters among them, if there are any. */
+    List<ConnectionId> listingPeers() {
+        List<ConnectionId> all = table.ready(peer -> peer.hasCapability(Capability.FINAL_TXIDS));
+        List<ConnectionId> voters = all.stream().filter(this::isMember).toList();
+        return voters.isEmpty() ? all : voters;
+    }
+
     /** Returns the key of a peer, if it has authenticated. */
     Optional<PublicKey> key(ConnectionId connection) {
         return table.key(connection);

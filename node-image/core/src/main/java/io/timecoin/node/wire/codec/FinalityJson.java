@@ -19,8 +19,10 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.FinalityMessage.ApprovalData;
 import io.timecoin.node.wire.FinalityMessage.CertificateData;
+import io.timecoin.node.wire.FinalityMessage.FinalTxids;
 import io.timecoin.node.wire.FinalityMessage.FinalityProof;
 import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
+import io.timecoin.node.wire.FinalityMessage.GetFinalTxids;
 import io.timecoin.node.wire.FinalityMessage.GetFinality;
 import io.timecoin.node.wire.FinalityMessage.GetLockReports;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
@@ -79,10 +81,20 @@ final class FinalityJson {
                     field("signature", SIGNATURE_HEX, TransactionApprovals::signature),
                     appended("claims", list(HASH_HEX, WireLimits.APPROVALS), FinalityJson::claimsOf));
 
+    private static final JsonType<FinalTxids> FINAL_TXIDS =
+            struct(
+                    FinalTxids::new,
+                    field("request", U64, FinalTxids::request),
+                    field("first_set", U64, FinalTxids::firstSet),
+                    field("height", U64, FinalTxids::height),
+                    field("txids", list(HASH_HEX, WireLimits.FINAL_TXIDS), FinalTxids::txids));
+
     static final List<Variant<? extends Message>> KINDS =
             List.of(
                     variant(TransactionApprovals.class, APPROVALS),
                     variant(LockReports.class, LOCK_REPORTS),
+                    variant(GetFinalTxids.class, U64, GetFinalTxids::new, GetFinalTxids::request),
+                    variant(FinalTxids.class, FINAL_TXIDS),
                     variant(GetLockReports.class, U64, GetLockReports::new, GetLockReports::set),
                     variant(
                             GetFinality.class,

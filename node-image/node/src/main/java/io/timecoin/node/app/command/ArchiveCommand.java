@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "archive",
         description = {
-            "Fetch new blocks from peers into DIR, and keep a timestamped backup there.",
+            "Fetch new blocks and final payments into DIR, and keep a timestamped backup there.",
             "Every block is verified. The node's key and data are not used, and it may keep running."
         },
         mixinStandardHelpOptions = true)
@@ -55,7 +55,13 @@ public final class ArchiveCommand implements Callable<Integer> {
         NodeConfig config = options.readMirror(directory.resolve("mirror"));
         configureLog(config.log());
         ChainMirror mirror = ChainMirror.open(config);
-        long height = mirror.catchUp(STALL_TIMEOUT);
+        ChainMirror.Fetched fetched = mirror.catchUp(STALL_TIMEOUT);
+        if (!fetched.hasPayments()) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "time-node: no peer can list its final payments, so the backup may lack those that are in no block yet. Upgrade the peers");
+        }
         Archive.Added made =
                 new Archive(directory)
                         .add(
@@ -68,7 +74,7 @@ public final class ArchiveCommand implements Callable<Integer> {
         if (made.verdict() instanceof CopyVerdict.Unproven unproven) {
             throw StoreException.unprovenBackup(made.directory(), unproven.describe());
         }
-        spec.commandLine().getOut().println(made.directory() + ": verified backup up to height " + height);
+        spec.commandLine().getOut().println(made.directory() + ": verified backup up to height " + fetched.height());
         return NodeExitCode.STOPPED;
     }
 

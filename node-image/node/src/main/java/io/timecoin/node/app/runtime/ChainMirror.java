@@ -7,6 +7,9 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.config.SetupFiles;
+import io.timecoin.node.backup.LogSource;
+import io.timecoin.node.core.NodeCore;
+import io.timecoin.node.core.finality.FinalPaymentSurvey;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
 import io.timecoin.node.status.NodeStatus;
@@ -21,10 +24,14 @@ import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a temporary full node until it has synced the chain from its peers. */
+/** Runs a full node that copies the chain for backups, either until it has synced or continuously. */
 public record ChainMirror(NodeSetup setup) {
     private static final Logger LOG = LoggerFactory.getLogger("node");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(2);
+
+    /** A mirror whose event loop is unresponsive for so long exits, and is restarted. */
+    private static final Duration HANG_TIMEOUT = Duration.ofMinutes(1);
 
     /** Opens the mirror that {@link ConfigReader#readMirror} has configured. */
     public static ChainMirror open(NodeConfig config) throws ConfigException, IOException, InterruptedException {
@@ -41,66 +48,122 @@ public record ChainMirror(NodeSetup setup) {
     }
 
     /**
-     * Syncs the missing blocks and returns the height reached. A mirror that is on a branch the network has abandoned
-     * is deleted and synced again.
+     * What a mirror has fetched.
      *
-     * @throws IOException if no block arrives within the timeout; blocks already fetched are kept
+     * @param hasPayments whether it has the payments that its peers call final; false if they are too old to list them
      */
-    public long catchUp(Duration patience) throws IOException, InterruptedException {
-        NodeStatus status = run(patience);
-        if (status.readiness().conflicts()) {
-            LOG.warn(
-                    "the mirror at height {} is on a branch that the network has dropped; fetching the chain again",
-                    status.chain().height());
-            Archive.discardMirror(setup.config().dataDir());
-            status = run(patience);
+    public record Fetched(long height, boolean hasPayments) {}
+
+    private record Seen(NodeStatus status, FinalPaymentSurvey.Coverage payments) {
+        boolean isComplete() {
+            return hasCaughtUp(status) && (payments.hasAskedPeers() || payments.lacksSource());
         }
+
+        boolean conflicts() {
+            return status.readiness().conflicts();
+        }
+    }
+
+    /** Waits beside a running node, which stops when this returns. */
+    private interface Watcher {
+        Seen watch(Node node) throws IOException, InterruptedException;
+    }
+
+    /**
+     * Syncs the missing blocks, and the payments that are final but in no block. A mirror that is on a branch the
+     * network has abandoned is deleted and synced again.
+     *
+     * @throws IOException if nothing arrives within the timeout; what was fetched is kept
+     */
+    public Fetched catchUp(Duration patience) throws IOException, InterruptedException {
+        Seen seen = run(node -> awaitComplete(node, patience));
+        if (seen.conflicts()) {
+            discard(seen);
+            seen = run(node -> awaitComplete(node, patience));
+        }
+        NodeStatus status = seen.status();
         if (!hasCaughtUp(status)) {
             throw new IOException(
                     "no block came for %d s, at height %d: the node %s. Check that its peers run"
                             .formatted(patience.toSeconds(), status.chain().height(), status.readiness().reason()));
         }
-        return status.chain().height();
+        if (!seen.isComplete()) {
+            throw new IOException(
+                    "most peers did not send their final payments for %d s. Check that they are ready"
+                            .formatted(patience.toSeconds()));
+        }
+        return new Fetched(status.chain().height(), seen.payments().hasAskedPeers());
     }
 
-    /** Runs the node, and returns its last status. */
-    private NodeStatus run(Duration patience) throws IOException, InterruptedException {
+    /** Follows the chain, also to a new branch, and serves a {@link LogSource} until the thread is interrupted. */
+    public void follow(int port) throws IOException, InterruptedException {
+        while (!Thread.currentThread().isInterrupted()) {
+            discard(run(node -> serveUntilConflict(node, port)));
+        }
+    }
+
+    private void discard(Seen seen) {
+        LOG.warn(
+                "the mirror at height {} is on a branch that the network has dropped; fetching the chain again",
+                seen.status().chain().height());
+        Archive.discardMirror(setup.config().dataDir());
+    }
+
+    /** Runs the node, and returns what the watcher saw last. */
+    private Seen run(Watcher watcher) throws IOException, InterruptedException {
         try (Node node = Node.start(setup, new SystemClock(), () -> false);
-                ExecutorService watcher = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<NodeStatus> last = watcher.submit(() -> watch(node, patience));
+                ExecutorService beside = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<Seen> last =
+                    beside.submit(() -> {
+                        try {
+                            return watcher.watch(node);
+                        } finally {
+                            node.stop();
+                        }
+                    });
             try {
                 node.run();
             } finally {
-                watcher.shutdownNow();
+                beside.shutdownNow();
             }
             return last.get();
         } catch (ExecutionException e) {
-            throw new IOException("the node stopped before it had synced; run the command again", e);
+            throw e.getCause() instanceof IOException cause
+                    ? cause
+                    : new IOException("the node stopped before it had synced; run the command again", e);
         }
     }
 
-    /** Stops the node once it has caught up, conflicts with its peers or stalls, and returns its last status. */
-    private static NodeStatus watch(Node node, Duration patience) throws InterruptedException {
-        try {
-            NodeStatus status = status(node, patience);
-            Duration idle = Duration.ZERO;
-            while (!hasCaughtUp(status) && !status.readiness().conflicts() && idle.compareTo(patience) < 0) {
-                Thread.sleep(POLL_INTERVAL);
-                long before = status.chain().height();
-                status = status(node, patience);
-                idle = status.chain().height() > before ? Duration.ZERO : idle.plus(POLL_INTERVAL);
+    /** Returns once the node has everything, conflicts with its peers or stalls. */
+    private static Seen awaitComplete(Node node, Duration patience) throws InterruptedException {
+        Seen seen = look(node, patience);
+        Duration idle = Duration.ZERO;
+        while (!seen.isComplete() && !seen.conflicts() && idle.compareTo(patience) < 0) {
+            Thread.sleep(POLL_INTERVAL);
+            long before = seen.status().chain().height();
+            boolean wasBehind = !hasCaughtUp(seen.status());
+            seen = look(node, patience);
+            idle = wasBehind && seen.status().chain().height() > before ? Duration.ZERO : idle.plus(POLL_INTERVAL);
+        }
+        return seen;
+    }
+
+    private Seen serveUntilConflict(Node node, int port) throws IOException, InterruptedException {
+        try (MirrorServer _ = new MirrorServer(port, new MirrorSource(node, setup.genesis()))) {
+            Seen seen = look(node, HANG_TIMEOUT);
+            while (!seen.conflicts()) {
+                Thread.sleep(FOLLOW_INTERVAL);
+                seen = look(node, HANG_TIMEOUT);
             }
-            return status;
-        } finally {
-            node.stop();
+            return seen;
         }
     }
 
-    private static NodeStatus status(Node node, Duration patience) throws InterruptedException {
+    private static Seen look(Node node, Duration patience) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         while (true) {
             try {
-                return node.status();
+                return new Seen(node.status(), node.ask(NodeCore::paymentCoverage));
             } catch (NodeUnavailableException busy) {
                 if (System.nanoTime() - end > 0) {
                     throw busy;
@@ -112,7 +175,7 @@ public record ChainMirror(NodeSetup setup) {
     }
 
     /** Requires a majority of the peers, so that one faulty peer cannot stall the mirror. */
-    private static boolean hasCaughtUp(NodeStatus status) {
+    static boolean hasCaughtUp(NodeStatus status) {
         long reached =
                 status.peers().stream()
                         .filter(peer -> peer.height() > 0 && peer.height() <= status.chain().height())

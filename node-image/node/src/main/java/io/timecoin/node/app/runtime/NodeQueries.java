@@ -198,7 +198,7 @@ record NodeQueries(
         return new Finalization(version, changed);
     }
 
-    private <T> T query(Supplier<T> question) throws InterruptedException {
+    <T> T query(Supplier<T> question) throws InterruptedException {
         try {
             return loop.query(question, CALL_TIMEOUT);
         } catch (TimeoutException e) {

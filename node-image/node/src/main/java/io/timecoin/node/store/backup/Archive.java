@@ -1,6 +1,7 @@
 package io.timecoin.node.store.backup;
 
 import io.timecoin.api.file.Fsync;
+import io.timecoin.node.backup.DownloadLayout;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
@@ -203,13 +204,18 @@ public record Archive(Path directory) {
     }
 
     /**
-     * Returns the directory if it is a backup, or else the chain's newest backup in it or its nested archives.
+     * Returns the directory if it is a backup, the continuous backup in it, or else the chain's newest backup in it or
+     * its nested archives.
      *
      * @throws StoreException if there is none, one is damaged, or two conflict; it never falls back to an older one
      */
     public static Path findBackup(Path directory, Hash genesis) {
         if (StoreFiles.exists(directory)) {
             return directory;
+        }
+        Path continuous = directory.resolve(DownloadLayout.CONTINUOUS);
+        if (BackupLog.in(continuous).isPresent()) {
+            return continuous;
         }
         List<ArchivedBackup> backups = candidates(directory, genesis);
         if (backups.isEmpty()) {
@@ -227,6 +233,14 @@ public record Archive(Path directory) {
         return newest.directory();
     }
 
+    /** Returns the files with a genesis that a backup, or the backups that {@link #findBackup} considers, carry. */
+    public static List<Path> genesisFiles(Path directory) {
+        return Stream.concat(Stream.of(directory), backupsIn(directory))
+                .map(backup -> backup.resolve(GENESIS))
+                .filter(Files::isRegularFile)
+                .toList();
+    }
+
     /** Returns the newest backup that {@link #findBackup} considers and that is not marked as unproven. */
     public static Optional<Path> findProven(Path directory, Hash genesis) {
         return candidates(directory, genesis).stream()
@@ -236,13 +250,13 @@ public record Archive(Path directory) {
     }
 
     private static List<ArchivedBackup> candidates(Path directory, Hash genesis) {
-        Stream<Path> archives =
-                Stream.concat(
-                        Stream.of(directory), entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)));
-        return newestFirst(
-                archives.flatMap(archive -> timestampedEntries(archive).stream())
-                        .map(entry -> candidate(directory, entry)),
-                genesis);
+        return newestFirst(backupsIn(directory).map(entry -> candidate(directory, entry)), genesis);
+    }
+
+    private static Stream<Path> backupsIn(Path directory) {
+        return Stream.concat(
+                        Stream.of(directory), entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)))
+                .flatMap(archive -> timestampedEntries(archive).stream());
     }
 
     private static ArchivedBackup candidate(Path directory, Path entry) {

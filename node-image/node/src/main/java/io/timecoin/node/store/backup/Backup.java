@@ -22,6 +22,7 @@ import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.verify.CopyVerdict;
 import io.timecoin.node.store.verify.CopyVerifier;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,9 @@ import java.util.function.Predicate;
  * like a node that lost its disk (consensus.md, Blocks).
  */
 public final class Backup {
+    /** Directory in the data directory, which exists only during a restore. */
+    private static final String GENESIS_COPY = "chain.genesis";
+
     private Backup() {}
 
     /**
@@ -95,7 +99,8 @@ public final class Backup {
 
     /**
      * Restores a backup into the data directory of a stopped node, which may have a different key. The new store holds
-     * only what was verified. An existing store is moved aside, and its signing state is carried over.
+     * only what was verified. An existing store is moved aside, and its signing state is carried over. The log of a
+     * continuous backup is verified and applied too.
      *
      * @param forgetVotes continue even if the signing state is unreadable
      */
@@ -106,21 +111,57 @@ public final class Backup {
             ChainVerifier verifier,
             boolean forgetVotes,
             ProgressListener progress) {
-        try (DirectoryLock _ = DirectoryLock.acquire(directory);
-                Database source = open(backup, identity.genesis())) {
+        Optional<BackupLog> log = BackupLog.in(backup);
+        try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
             SigningState kept = StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
+            boolean beginsAtGenesis = log.isPresent() && !StoreFiles.exists(backup);
+            Path copy = beginsAtGenesis ? genesisCopy(directory, identity) : backup;
             CopyVerifier.Accepted accepted;
-            try {
-                accepted =
-                        new CopyVerifier(backup, source, _ -> false, progress)
-                                .verify(verifier, pass -> stage(pass, directory, identity, verifier, kept, progress));
-            } catch (StoreException e) {
-                StoreFiles.removeStaging(directory);
-                throw e.reason() == StoreException.Reason.CORRUPT
-                        ? e.withRemedy(backup, "Copy the backup again from its source, or use another one")
-                        : e;
+            try (Database source = open(copy, identity.genesis())) {
+                try {
+                    accepted =
+                            new CopyVerifier(backup, source, _ -> false, progress)
+                                    .verify(
+                                            verifier,
+                                            pass -> stage(pass, directory, identity, verifier, kept, progress));
+                    log.ifPresent(entries -> replay(entries, directory, verifier, progress));
+                } catch (StoreException e) {
+                    StoreFiles.removeStaging(directory);
+                    throw e.reason() == StoreException.Reason.CORRUPT
+                            ? e.withRemedy(backup, "Copy the backup again from its source, or use another one")
+                            : e;
+                }
+            } finally {
+                if (beginsAtGenesis) {
+                    delete(copy);
+                }
             }
             return new Restored(accepted, StoreFiles.replaceWithStaging(directory));
+        }
+    }
+
+    /** Writes the full copy of a chain without blocks, for a log that is older than any copy. */
+    private static Path genesisCopy(Path directory, StoreIdentity identity) {
+        Path copy = directory.resolve(GENESIS_COPY);
+        delete(copy);
+        try (ChainStore store = ChainStore.open(copy, identity)) {
+            store.resume(identity.genesis());
+        }
+        return copy;
+    }
+
+    private static void delete(Path directory) {
+        try {
+            StoreFiles.deleteTree(directory);
+        } catch (IOException e) {
+            throw StoreException.ofFileError(directory, e);
+        }
+    }
+
+    private static void replay(BackupLog log, Path directory, ChainVerifier verifier, ProgressListener progress) {
+        try (Database staged = Database.open(StoreFiles.stagingPath(directory))) {
+            new LogReplay(log, ChainStore.wrap(directory, staged), verifier).run(progress);
+            staged.flush();
         }
     }
 

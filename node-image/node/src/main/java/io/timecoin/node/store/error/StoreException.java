@@ -139,6 +139,20 @@ public final class StoreException extends RuntimeException {
                 "Name a directory that `time-node backup` or `time-node archive` wrote");
     }
 
+    /**
+     * Reports a gap or an invalid entry in the log of a continuous backup.
+     *
+     * @param intact names the entry before it
+     */
+    public static StoreException brokenLog(Path directory, String problem, String intact) {
+        return new StoreException(
+                Reason.NOT_TRUSTED,
+                directory,
+                problem,
+                "To restore up to there and lose all that follows, pass --last-entry %s, or set it as spec.restore.lastEntry"
+                        .formatted(intact));
+    }
+
     /** Reports that backups cannot be ordered, and why. */
     public static StoreException noNewestBackup(Path directory, String cause) {
         return new StoreException(

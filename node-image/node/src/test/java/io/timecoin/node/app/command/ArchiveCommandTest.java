@@ -8,17 +8,21 @@ import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.ChainMirror;
 import io.timecoin.node.app.runtime.TestNode;
+import io.timecoin.node.backup.BackupReport;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.backup.Archive;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +104,47 @@ class ArchiveCommandTest {
         Path newest = Archive.findBackup(archive, first.setup(Map.of()).genesis().hash());
         assertThat(StoreSummary.read(newest).head().orElseThrow().height()).isGreaterThan(dropped);
         assertThat(archive.resolve("dropped").toFile().list()).hasSize(1);
+    }
+
+    /** Under rule set 4 the payment waits for the next slot, which is an hour away. */
+    @Test
+    @Tag("slow")
+    void anArchiveHasThePaymentsThatAreFinalAndInNoBlock() throws Exception {
+        Duration hour = Duration.ofHours(1);
+        nodes.clear();
+        nodes.addAll(TestNode.network(directory.resolve("slow"), 2, hour, RuleSet.FOURTH, Instant.now().minus(hour)));
+        TestNode first = nodes.getFirst();
+        String archive = directory.resolve("archive").toString();
+        startAll();
+        first.awaitHeight(1);
+        String txid = first.pay(Address.of(nodes.getLast().signer().publicKey(), NetworkType.TESTNET).toString());
+        first.await("a final payment", () -> first.call("gettransaction", txid).path("state").asText().equals("final"));
+
+        assertThat(run(first, "archive", archive)).as("%s", said).isZero();
+
+        BackupReport report = check(archive, first.p2pAddress());
+        assertThat(report.height()).isOne();
+        assertThat(report.finalPayments()).isOne();
+        assertThat(report.masternodes()).hasSize(2).allMatch(BackupReport.ReportedMasternode::votes);
+        assertThat(report.peerAnswers()).isTrue();
+        assertThat(Path.of(archive, report.folder(), "chain")).isDirectory();
+    }
+
+    private BackupReport check(String archive, InetSocketAddress peer) {
+        StringWriter out = new StringWriter();
+        int code =
+                Main.commandLine()
+                        .setOut(new PrintWriter(out, true))
+                        .setErr(new PrintWriter(said, true))
+                        .execute(
+                                "check-backup",
+                                archive,
+                                "--scratch",
+                                directory.toString(),
+                                "--peer",
+                                "127.0.0.1:" + peer.getPort());
+        assertThat(code).as("%s", said).isZero();
+        return BackupReport.parse(out.toString());
     }
 
     private ChainMirror openMirror() throws Exception {

@@ -234,7 +234,7 @@ class ReleasedNetworkTest {
         ChainMirror mirror =
                 ChainMirror.open(
                         ConfigReader.readMirror(restored.configFile(), Map.of(), Map.of(), archive.resolve("mirror")));
-        assertThat(mirror.catchUp(Duration.ofSeconds(90))).isGreaterThanOrEqualTo(release.height());
+        assertThat(mirror.catchUp(Duration.ofSeconds(90)).height()).isGreaterThanOrEqualTo(release.height());
         Path earlier = Archive.findBackup(archive, mirror.setup().genesis().hash());
         Path added =
                 new Archive(archive)

@@ -84,6 +84,12 @@ public final class TestNode {
 
     /** Writes the files of a network with this block interval. Starts no nodes. */
     public static List<TestNode> network(Path directory, int size, Duration interval) throws Exception {
+        return network(directory, size, interval, RuleSet.NEWEST, Instant.now());
+    }
+
+    /** Writes the files of a network with this first rule set and genesis time. Starts no nodes. */
+    public static List<TestNode> network(Path directory, int size, Duration interval, RuleSet rules, Instant began)
+            throws Exception {
         List<TestNode> nodes = new ArrayList<>();
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -101,9 +107,9 @@ public final class TestNode {
                         "test",
                         NetworkType.TESTNET,
                         (int) interval.toSeconds(),
-                        Instant.now().getEpochSecond(),
+                        began.getEpochSecond(),
                         AdmissionRule.CLOSED,
-                        RuleSet.NEWEST,
+                        rules,
                         members,
                         List.of());
         Files.writeString(directory.resolve("genesis.json"), genesis.toJson());

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
@@ -21,6 +22,7 @@ import io.timecoin.operator.controller.resources.Metadata;
 import io.timecoin.operator.controller.resources.RpcVolumes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.StoreAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,9 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
 
     private static final String KEYS_VOLUME = "time-backup-keys";
     private static final String KEYS_DIRECTORY = "/etc/time/backup-keys";
+
+    /** Where {@link #keysMount} has the encrypted keys. */
+    static final String KEYS_FILE = KEYS_DIRECTORY + "/" + BackupKeysFile.NAME;
 
     /** Returns the CronJob with metadata only, for lookups. */
     static CronJob reference(TimeNetwork network) {
@@ -87,24 +92,22 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
     /** Prepares the Pod, and starts a container that copies the encrypted keys into the new backup. */
     private ContainerBuilder addingKeys(PodTemplateSpec template, Container node, String image, String keys) {
         template.getMetadata().getAnnotations().put(SealedKeys.FINGERPRINT, keys);
-        template.getSpec()
-                .getVolumes()
-                .add(
-                        new VolumeBuilder()
-                                .withName(KEYS_VOLUME)
-                                .withNewConfigMap()
-                                .withName(Names.of(network).backupKeys())
-                                .endConfigMap()
-                                .build());
-        return NodeJobs.transfer(
-                        node, image, BackupKeysFile.COMMAND, archive(), KEYS_DIRECTORY + "/" + BackupKeysFile.NAME)
-                .withVolumeMounts(
-                        NodeJobs.mount(node, NodeJobs.BACKUPS),
-                        new VolumeMountBuilder()
-                                .withName(KEYS_VOLUME)
-                                .withMountPath(KEYS_DIRECTORY)
-                                .withReadOnly(true)
-                                .build());
+        template.getSpec().getVolumes().add(keysVolume(network));
+        return NodeJobs.transfer(node, image, BackupKeysFile.COMMAND, archive(), KEYS_FILE)
+                .withVolumeMounts(NodeJobs.mount(node, NodeJobs.BACKUPS), keysMount());
+    }
+
+    static Volume keysVolume(TimeNetwork network) {
+        return new VolumeBuilder()
+                .withName(KEYS_VOLUME)
+                .withNewConfigMap()
+                .withName(Names.of(network).backupKeys())
+                .endConfigMap()
+                .build();
+    }
+
+    static VolumeMount keysMount() {
+        return new VolumeMountBuilder().withName(KEYS_VOLUME).withMountPath(KEYS_DIRECTORY).withReadOnly(true).build();
     }
 
     /** Makes a container the Pod's last step, and the previous one an init container. */
@@ -136,7 +139,7 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
                         .withVolumeMounts(NodeJobs.mount(node, NodeJobs.BACKUPS).edit().withReadOnly(true).build());
         keys.ifPresent(bundle ->
                 runNext(pod, addingKeys(template, node, image, bundle).withName(BackupKeysFile.COMMAND).build()));
-        runNext(pod, new ObjectStoreAccess(store).grant(pod, upload));
+        runNext(pod, new StoreAccess(store).grant(pod, upload));
         CronJob cronJob = cronJob(template);
         cronJob.getSpec().getJobTemplate().getSpec().setPodFailurePolicy(noRetryOnSharedPrefix(upload.getName()));
         return cronJob;
@@ -158,10 +161,14 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
 
     private PodTemplateSpec archiving(PodTemplateSpec pool, int keep) {
         List<String> command = List.of("archive", archive(), "--keep", Integer.toString(keep));
+        return asPeer(network, pool, command, Optional.of(spec.claimName()));
+    }
+
+    /** Returns a Pod that runs a command of the node and may connect to the masternodes, without a key of theirs. */
+    static PodTemplateSpec asPeer(
+            TimeNetwork network, PodTemplateSpec pool, List<String> command, Optional<String> claim) {
         PodTemplateSpec template =
-                NodeJobs.template(
-                        NodeJobs.besideMasternodes(pool),
-                        new RepairRequest(NO_MASTERNODE, command, Optional.of(spec.claimName())));
+                NodeJobs.template(NodeJobs.besideMasternodes(pool), new RepairRequest(NO_MASTERNODE, command, claim));
         removeVolumes(
                 template.getSpec(),
                 Set.of(Names.DATA_VOLUME, Names.KEY_VOLUME, RpcVolumes.CLIENT_TOKENS, RpcVolumes.TLS));

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
-import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.StoreOptions;
 import io.timecoin.operator.platform.kubernetes.Timestamps;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +31,7 @@ record CompletedBackup(Instant time, Optional<String> store) {
                 pod.getSpec().getContainers().stream()
                         .filter(container -> container.getName().equals(NodeJobs.TRANSFER))
                         .flatMap(container -> container.getArgs().stream())
-                        .dropWhile(argument -> !argument.equals(ObjectStoreCommand.URL))
+                        .dropWhile(argument -> !argument.equals(StoreOptions.URL))
                         .skip(1)
                         .findFirst();
         return new CompletedBackup(Instant.parse(time), store);

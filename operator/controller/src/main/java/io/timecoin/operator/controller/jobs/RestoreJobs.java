@@ -12,10 +12,11 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
 import io.timecoin.crds.v1alpha1.spec.RestoreSpec;
-import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
 import io.timecoin.operator.controller.resources.Ports;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.StoreAccess;
+import io.timecoin.operator.platform.kubernetes.StoreOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,15 +103,18 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
                             NodeJobs.transfer(
                                             restore,
                                             image,
-                                            ObjectStoreCommand.DOWNLOAD,
+                                            StoreOptions.DOWNLOAD,
                                             RepairRequest.BACKUPS,
-                                            ObjectStoreCommand.GENESIS_HASH,
+                                            StoreOptions.GENESIS_HASH,
                                             genesis)
                                     .withVolumeMounts(NodeJobs.mount(restore, NodeJobs.BACKUPS));
                     if (spec.folder() != null) {
-                        download.addToArgs(ObjectStoreCommand.FOLDER, spec.folder());
+                        download.addToArgs(StoreOptions.FOLDER, spec.folder());
                     }
-                    return new ObjectStoreAccess(store).grant(pod, download);
+                    if (spec.lastEntry() != null) {
+                        download.addToArgs(StoreOptions.LAST_ENTRY, spec.lastEntry());
+                    }
+                    return new StoreAccess(store).grant(pod, download);
                 });
     }
 

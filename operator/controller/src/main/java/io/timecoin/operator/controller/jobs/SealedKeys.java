@@ -9,6 +9,8 @@ import io.timecoin.crds.v1alpha1.spec.BackupSpec;
 import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.node.backup.LogName;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.identity.FundingKey;
@@ -146,6 +148,25 @@ public record SealedKeys(TimeNetwork network, ClusterView cluster, Applier appli
                         ConditionReason.NO_BACKUP_YET,
                         "no backup carries the current keys yet; to make one now, run kubectl create job NAME --from cronjob/"
                                 + cluster.names().backups());
+    }
+
+    /** Returns the ConfigMap as it is now, which this reconcile may have written; empty if backups carry no keys. */
+    Optional<ConfigMap> read() {
+        return recipients(network.getSpec()).isEmpty()
+                ? Optional.empty()
+                : applier.read(ConfigMap.class, cluster.names().backupKeys());
+    }
+
+    /** Returns the digest by which a continuous backup knows the ConfigMap's file. */
+    static String digestOf(ConfigMap live) {
+        return LogName.digestOf(Bytes.utf8(live.getData().getOrDefault(BackupKeysFile.NAME, "")));
+    }
+
+    /** Records that the store has the ConfigMap's file. */
+    void markCarried(ConfigMap live) {
+        fingerprintOf(live)
+                .filter(fingerprint -> !Labels.findAnnotation(live, CARRIED).equals(Optional.of(fingerprint)))
+                .ifPresent(fingerprint -> applier.annotateUnconditionally(live, CARRIED, fingerprint));
     }
 
     private boolean hasSucceededWith(String fingerprint) {

@@ -36,9 +36,12 @@ public final class OperatorMetrics {
 
     private static final String LAST_BACKUP = "time.operator.backup.last.success.timestamp.seconds";
 
+    private static final String BACKUP_LAG = "time.operator.backup.lag.seconds";
+
     private final MeterRegistry registry;
     private final ConditionMetrics conditions;
     private final Map<Tags, Instant> lastBackups = new ConcurrentHashMap<>();
+    private final Map<Tags, Instant> backedUpUntil = new ConcurrentHashMap<>();
     private final Map<Tags, TimeNetworkStatus> shown = new ConcurrentHashMap<>();
 
     public OperatorMetrics(MeterRegistry registry) {
@@ -83,6 +86,25 @@ public final class OperatorMetrics {
         }
     }
 
+    /** Exports how much a restore would lose. It is computed at each scrape, so it grows even if reconciles stop. */
+    public synchronized void exportBackupLag(TimeNetwork network, Optional<Instant> completeUntil) {
+        Tags tags = tags(network);
+        if (completeUntil.isPresent()) {
+            backedUpUntil.put(tags, completeUntil.get());
+            Gauge.builder(BACKUP_LAG, () -> backupLag(tags).toSeconds())
+                    .description("Age of the oldest block or final payment that the continuous backup may lack")
+                    .tags(tags)
+                    .register(registry);
+        } else if (backedUpUntil.remove(tags) != null) {
+            registry.find(BACKUP_LAG).tags(tags).meters().forEach(registry::remove);
+        }
+    }
+
+    private Duration backupLag(Tags tags) {
+        Instant now = Instant.ofEpochMilli(registry.config().clock().wallTime());
+        return Duration.between(backedUpUntil.getOrDefault(tags, now), now);
+    }
+
     /** Removes all series of a deleted network. */
     public synchronized void remove(String namespace, String name) {
         remove(tags(namespace, name));
@@ -92,6 +114,7 @@ public final class OperatorMetrics {
         shown.remove(tags);
         conditions.remove(tags);
         lastBackups.remove(tags);
+        backedUpUntil.remove(tags);
         List<Meter> ofNetwork =
                 registry.getMeters().stream()
                         .filter(meter -> meter.getId().getTags().containsAll(tags.stream().toList()))

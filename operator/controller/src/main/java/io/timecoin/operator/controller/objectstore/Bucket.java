@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.exception.RetryableException;
@@ -56,21 +57,23 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
 
     /** Returns all objects below a folder, by their relative names. */
     Map<String, Listed> objects(String folder) {
+        Map<String, Listed> objects = new HashMap<>();
+        forEach(folder, objects::put);
+        return objects;
+    }
+
+    /** Like {@link #objects}, with one page of the listing in memory. */
+    void forEach(String folder, BiConsumer<String, Listed> action) {
         String prefix = key(folder);
-        return call(
-                Operation.LIST,
-                folder,
-                () -> {
-                    Map<String, Listed> objects = new HashMap<>();
-                    for (S3Object object :
-                            client.listObjectsV2Paginator(list -> list.bucket(location.bucket()).prefix(prefix))
-                                    .contents()) {
-                        objects.put(
-                                object.key().substring(prefix.length()),
-                                new Listed(object.size(), object.lastModified()));
-                    }
-                    return objects;
-                });
+        try {
+            for (S3Object object :
+                    client.listObjectsV2Paginator(list -> list.bucket(location.bucket()).prefix(prefix)).contents()) {
+                action.accept(
+                        object.key().substring(prefix.length()), new Listed(object.size(), object.lastModified()));
+            }
+        } catch (SdkException e) {
+            throw S3Failures.explain(location, Operation.LIST, folder, e);
+        }
     }
 
     /**

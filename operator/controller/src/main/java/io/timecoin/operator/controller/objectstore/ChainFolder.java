@@ -1,5 +1,7 @@
 package io.timecoin.operator.controller.objectstore;
 
+import io.timecoin.node.backup.BlockId;
+import io.timecoin.node.backup.BranchName;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.operator.controller.objectstore.Bucket.Listed;
@@ -25,6 +27,7 @@ import java.util.regex.Pattern;
  * GENESIS_HASH/genesis.json
  * GENESIS_HASH/2026-11-01T030000Z-1a2b3c4d/manifest.json, the files that it lists, and possibly
  *     keys.json.gz.age and dropped
+ * GENESIS_HASH/log/, the {@link LogFolder}
  * </pre>
  */
 record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
@@ -58,9 +61,12 @@ record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
 
     /** Returns the genesis hashes of the other chains below the prefix. */
     List<String> otherChains() {
-        return bucket.folders("").stream()
-                .filter(name -> name.matches("[0-9a-f]{64}") && !name.equals(genesis.toHex()))
-                .toList();
+        return chainsIn(bucket).stream().filter(other -> !other.equals(genesis)).map(Hash::toHex).toList();
+    }
+
+    /** Returns the genesis hashes of all chains below the prefix. */
+    static List<Hash> chainsIn(Bucket bucket) {
+        return bucket.folders("").stream().filter(name -> name.matches("[0-9a-f]{64}")).map(Hash::fromHex).toList();
     }
 
     /** Inspects the backups one by one, so that only one list of files is in memory. */
@@ -122,6 +128,14 @@ record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
     public Hash blockHash(Finished backup, long height) {
         String key = key(backup.name(), Manifest.BLOCK_HASHES);
         return new Hash(Bytes.of(bucket.read(key, height * Hash.LENGTH, Hash.LENGTH)));
+    }
+
+    /** Whether an undamaged backup has the block that begins a branch. */
+    boolean hasFirstBlock(Finished backup, BranchName branch) {
+        return branch.height() == 0
+                || (branch.height() <= backup.height()
+                        && BranchName.of(new BlockId(branch.height(), blockHash(backup, branch.height())))
+                                .equals(branch));
     }
 
     void markDropped(String name) throws IOException {

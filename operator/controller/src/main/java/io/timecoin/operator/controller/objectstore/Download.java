@@ -1,6 +1,8 @@
 package io.timecoin.operator.controller.objectstore;
 
 import io.timecoin.api.file.Fsync;
+import io.timecoin.node.backup.BackupReport;
+import io.timecoin.node.backup.DownloadLayout;
 import io.timecoin.operator.controller.objectstore.StoredBackup.Finished;
 import io.timecoin.operator.controller.objectstore.StoredBackup.Unfinished;
 import io.timecoin.operator.controller.objectstore.StoredBackup.Unreadable;
@@ -14,8 +16,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Downloads and checks a backup. It never falls back to an older one, which would silently lose blocks. */
-record Download(ChainFolder folder, Path target) {
+/**
+ * Downloads and checks a backup. It never falls back to an older one, which would silently lose blocks.
+ *
+ * @param isDescribed whether a copy without a log also gets the other files of the {@link DownloadLayout}
+ */
+record Download(ChainFolder folder, Path target, boolean isDescribed) {
     /**
      * Holds the files until all are checked, so that {@code time-node restore} never sees a part of them. A download
      * deletes it, so its name must be none that a user's folder has.
@@ -25,26 +31,80 @@ record Download(ChainFolder folder, Path target) {
     /** How many names a message lists; a termination message is cut to 2 KB. */
     private static final int MAX_LISTED = 8;
 
-    /** Downloads the named backup, or else the newest, and returns one line that reports the result. */
-    String run(Optional<String> name) throws IOException {
+    /**
+     * Downloads the named copy, or else the newest, with its log. Returns one line that reports the result.
+     *
+     * @param lastEntry where the log is to end, or {@link BackupReport#NO_ENTRY}
+     */
+    String run(Optional<String> name, Optional<String> lastEntry) throws IOException {
         Path database = target.resolve(Manifest.DATABASE);
-        if (Files.exists(database)) {
-            throw new ObjectStoreException(database + " exists: download into an empty directory");
+        Path continuous = target.resolve(DownloadLayout.CONTINUOUS);
+        for (Path result : List.of(database, continuous)) {
+            if (Files.exists(result)) {
+                throw new ObjectStoreException(result + " exists: download into an empty directory");
+            }
         }
+        LogDownload log = new LogDownload(new LogFolder(folder));
+        Optional<LogDownload.End> named =
+                lastEntry.filter(text -> !text.equals(BackupReport.NO_ENTRY)).map(LogDownload.End::parse);
         List<StoredBackup> stored = folder.backups();
-        List<Finished> candidates = candidates(stored, name);
-        if (candidates.isEmpty()) {
+        List<Finished> candidates =
+                name.isEmpty() && named.isPresent() ? below(named.get(), stored, log) : candidates(stored, name);
+        Optional<Finished> copy = candidates.stream().findFirst();
+        if (copy.isPresent()) {
+            copy.get()
+                    .damage()
+                    .ifPresent(damage -> {
+                        throw damaged(copy.get(), damage);
+                    });
+            if (name.isEmpty() && named.isEmpty()) {
+                requireNeverDropped(copy.get(), stored);
+            }
+        }
+        Optional<LogDownload.End> end = lastEntry.isPresent() ? named : log.find(copy);
+        if (copy.isEmpty() && (name.isPresent() || end.isEmpty())) {
             throw notFound(stored, name);
-        }
-        Finished chosen = candidates.getFirst();
-        if (chosen.damage().isPresent()) {
-            throw damaged(chosen, chosen.damage().get());
-        }
-        if (name.isEmpty()) {
-            requireNeverDropped(chosen, stored);
         }
         Path staging = target.resolve(STAGING);
         deleteTree(staging);
+        Files.createDirectories(staging);
+        if (copy.isPresent()) {
+            downloadCopy(candidates, staging);
+        } else {
+            folder.bucket().download(folder.key(Manifest.GENESIS), staging.resolve(Manifest.GENESIS));
+        }
+        Files.writeString(staging.resolve(DownloadLayout.FOLDER), copy.map(Finished::name).orElse(""));
+        String result =
+                "%s: downloaded the backup up to height %s"
+                        .formatted(
+                                folder.url(copy.map(Finished::name).orElse("")), copy.map(Finished::height).orElse(0L));
+        if (end.isPresent()) {
+            log.run(end.get(), named.isPresent(), copy, staging);
+            Fsync.rename(staging, continuous);
+            return result + ", and the log up to " + end.get();
+        }
+        if (isDescribed) {
+            for (String file : List.of(DownloadLayout.GENESIS, DownloadLayout.KEYS, DownloadLayout.FOLDER)) {
+                if (Files.exists(staging.resolve(file))) {
+                    Files.move(staging.resolve(file), target.resolve(file));
+                }
+            }
+        }
+        Fsync.rename(staging.resolve(Manifest.DATABASE), database);
+        deleteTree(staging);
+        return result;
+    }
+
+    /** Returns the entry at which a download from the named or newest copy would end now, as a last entry. */
+    String findEnd(Optional<String> name) {
+        return new LogDownload(new LogFolder(folder))
+                .find(candidates(folder.backups(), name).stream().findFirst())
+                .map(LogDownload.End::toString)
+                .orElse(BackupReport.NO_ENTRY);
+    }
+
+    private void downloadCopy(List<Finished> candidates, Path staging) throws IOException {
+        Finished chosen = candidates.getFirst();
         Files.createDirectories(staging.resolve(Manifest.DATABASE));
         for (Manifest.Entry file : folder.manifest(chosen.name()).files()) {
             folder.bucket().download(folder.key(chosen.name(), file.name()), staging.resolve(file.name()));
@@ -55,9 +115,19 @@ record Download(ChainFolder folder, Path target) {
                 requireOneBranch(candidates, staging);
             }
         }
-        Fsync.rename(staging.resolve(Manifest.DATABASE), database);
-        deleteTree(staging);
-        return "%s: downloaded the backup up to height %s".formatted(folder.url(chosen.name()), chosen.height());
+        String keys = folder.key(chosen.name(), BackupKeysFile.NAME);
+        if (folder.bucket().objects(keys).containsKey("")) {
+            folder.bucket().download(keys, staging.resolve(BackupKeysFile.NAME));
+        }
+    }
+
+    /** Returns the newest copy that a log continues. The owner has named the branch, so a dropped copy will do. */
+    private static List<Finished> below(LogDownload.End end, List<StoredBackup> stored, LogDownload log) {
+        return StoredBackup.finished(stored).stream()
+                .filter(copy -> copy.damage().isEmpty() && copy.height() <= end.last().height())
+                .filter(copy -> log.mayContinue(end.branch(), copy))
+                .limit(1)
+                .toList();
     }
 
     /** Returns the named backup, or else all that were not dropped, newest first. */
@@ -139,7 +209,7 @@ record Download(ChainFolder folder, Path target) {
         };
     }
 
-    private static String list(List<String> names) {
+    static String list(List<String> names) {
         String more = names.size() > MAX_LISTED ? " and %s more".formatted(names.size() - MAX_LISTED) : "";
         return names.isEmpty() ? "none" : names.stream().limit(MAX_LISTED).collect(Collectors.joining(", ", "", more));
     }

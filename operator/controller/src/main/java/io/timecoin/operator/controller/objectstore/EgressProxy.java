@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.objectstore;
 
+import io.timecoin.operator.platform.kubernetes.StoreOptions;
 import java.net.Authenticator;
 import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
@@ -29,8 +30,8 @@ record EgressProxy(String host, int port) {
      */
     void install() {
         ProxySelector.setDefault(ProxySelector.of(InetSocketAddress.createUnresolved(host, port)));
-        String user = System.getenv(ObjectStoreCommand.PROXY_USERNAME);
-        String password = System.getenv(ObjectStoreCommand.PROXY_PASSWORD);
+        String user = System.getenv(StoreOptions.PROXY_USERNAME);
+        String password = System.getenv(StoreOptions.PROXY_PASSWORD);
         if (user == null || password == null) {
             return;
         }

@@ -1,27 +1,28 @@
 package io.timecoin.operator.controller.objectstore;
 
+import io.timecoin.operator.platform.kubernetes.StoreOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that name a {@link Location}. URLs stay text here, because picocli would quote a password in one. */
 final class LocationOptions {
-    @Option(names = ObjectStoreCommand.URL, required = true)
+    @Option(names = StoreOptions.URL, required = true)
     private String url = "";
 
-    @Option(names = ObjectStoreCommand.ENDPOINT)
+    @Option(names = StoreOptions.ENDPOINT)
     private Optional<String> endpoint = Optional.empty();
 
-    @Option(names = ObjectStoreCommand.REGION)
+    @Option(names = StoreOptions.REGION)
     private Optional<String> region = Optional.empty();
 
-    @Option(names = ObjectStoreCommand.CA)
+    @Option(names = StoreOptions.CA)
     private Optional<Path> ca = Optional.empty();
 
-    @Option(names = ObjectStoreCommand.FORCE_PATH_STYLE, arity = "1")
+    @Option(names = StoreOptions.FORCE_PATH_STYLE, arity = "1")
     private Optional<Boolean> forcePathStyle = Optional.empty();
 
-    @Option(names = ObjectStoreCommand.PROXY)
+    @Option(names = StoreOptions.PROXY)
     private Optional<String> proxy = Optional.empty();
 
     Location location() {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.objectstore;
 
+import io.timecoin.operator.platform.kubernetes.StoreOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -11,32 +12,14 @@ public final class ObjectStoreCommand {
     /** Uploads the latest backup of the archive directory that follows, then deletes old ones. */
     public static final String UPLOAD = "upload-backup";
 
-    /** Downloads a backup into the directory that follows, for {@code time-node restore}. */
-    public static final String DOWNLOAD = "download-backup";
+    /** Uploads the blocks and final payments of a mirror continuously. It takes no directory. */
+    public static final String UPLOAD_LOG = "upload-log";
 
-    /** The location, {@code s3://bucket/prefix}; required. */
-    public static final String URL = "--url";
+    /** The loopback port of that mirror; required. */
+    public static final String MIRROR_PORT = "--mirror-port";
 
-    /** The URL of a store other than Amazon S3. */
-    public static final String ENDPOINT = "--endpoint";
-
-    /** The bucket's region. */
-    public static final String REGION = "--region";
-
-    /** A PEM file with the certificate authorities to trust, instead of the public ones. */
-    public static final String CA = "--ca";
-
-    /** Whether URLs have the bucket in the path; by default {@code true} only with an {@link #ENDPOINT}. */
-    public static final String FORCE_PATH_STYLE = "--force-path-style";
-
-    /** The URL of an HTTP proxy. */
-    public static final String PROXY = "--proxy";
-
-    /** The environment variable with the user name for the {@link #PROXY}. */
-    public static final String PROXY_USERNAME = "PROXY_USERNAME";
-
-    /** The environment variable with the password for the {@link #PROXY}. */
-    public static final String PROXY_PASSWORD = "PROXY_PASSWORD";
+    /** The file with the encrypted keys that {@link #UPLOAD_LOG} uploads whenever it changes. */
+    public static final String KEYS = "--keys";
 
     /** How many backups an upload retains, including the new one; required. */
     public static final String KEEP = "--keep";
@@ -44,16 +27,11 @@ public final class ObjectStoreCommand {
     /** The genesis file of the chain to download. */
     public static final String GENESIS = "--genesis";
 
-    /** Replaces {@link #GENESIS} for a network that joined by the hash. */
-    public static final String GENESIS_HASH = "--genesis-hash";
-
-    /** The backup to download, instead of the newest. */
-    public static final String FOLDER = "--folder";
-
     private ObjectStoreCommand() {}
 
     /**
-     * Runs {@link #UPLOAD} or {@link #DOWNLOAD}, with credentials from the AWS SDK's default chain.
+     * Runs {@link #UPLOAD}, {@link #UPLOAD_LOG} or {@link StoreOptions#DOWNLOAD}, with credentials from the AWS SDK's
+     * default chain.
      *
      * @param words the command, its directory, and options that each have a value
      * @return one line that reports the result
@@ -61,9 +39,11 @@ public final class ObjectStoreCommand {
      */
     public static String run(List<String> words) {
         try {
-            return words.getFirst().equals(UPLOAD)
-                    ? parse(new UploadCommand(), words).run()
-                    : parse(new DownloadCommand(), words).run();
+            return switch (words.getFirst()) {
+                case UPLOAD -> parse(new UploadCommand(), words).run();
+                case UPLOAD_LOG -> parse(new UploadLogCommand(), words).run();
+                default -> parse(new DownloadCommand(), words).run();
+            };
         } catch (IOException | UncheckedIOException e) {
             throw ObjectStoreException.ofLocalFile(e);
         }

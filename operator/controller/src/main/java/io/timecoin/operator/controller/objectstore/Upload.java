@@ -91,7 +91,23 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
                             .formatted(secondWriter.get().describe()),
                     ObjectStoreException.SHARED_PREFIX);
         }
-        return apply(BackupRetention.plan(made, others, keep, abandonedAfter, folder));
+        BackupRetention retention = BackupRetention.plan(made, others, keep, abandonedAfter, folder);
+        return apply(retention) + trimLogs(made);
+    }
+
+    /** Lists the copies again, because a lock may have kept one that the retention wanted to delete. */
+    private String trimLogs(Finished made) {
+        LogFolder logs = new LogFolder(folder);
+        if (logs.branches().isEmpty()) {
+            return "";
+        }
+        long oldest =
+                StoredBackup.finished(folder.backups()).stream()
+                        .filter(copy -> !copy.dropped() && copy.damage().isEmpty())
+                        .mapToLong(Finished::height)
+                        .reduce(made.height(), Math::min);
+        int deleted = logs.deleteBelow(oldest, made);
+        return "; deleted %d objects of the log".formatted(deleted);
     }
 
     /** A later upload deletes what a lock still protects. */

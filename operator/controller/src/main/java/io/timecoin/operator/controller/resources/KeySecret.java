@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class KeySecret {
     /** Entry with the public key in hexadecimal digits. */
-    public static final String PUBLIC_KEY = "public-key";
+    public static final String PUBLIC_KEY = Names.PUBLIC_KEY_ENTRY;
 
     private KeySecret() {}
 

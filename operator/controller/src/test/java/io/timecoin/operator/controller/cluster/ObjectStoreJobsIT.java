@@ -11,15 +11,19 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.timecoin.operator.controller.objectstore.ObjectStoreException;
 import io.timecoin.operator.rollout.simulation.Behaviour;
+import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -71,6 +75,38 @@ class ObjectStoreJobsIT {
 
             endBackup(cluster, "second", "Succeeded", "");
             cluster.awaitTrue("a cache of one backup", () -> keptOnClaim(cluster).equals("1"));
+        }
+    }
+
+    @Test
+    void theContinuousBackupHasNoKeyOfAMasternodeAndOnlyItsUploaderGetsCredentials(ApiServer.Running server) {
+        Function<String, String> yaml =
+                more ->
+                        TestCluster.YAML
+                                + "  backup: {schedule: '@yearly', claimName: backups, objectStore: {%s, credentialsSecret: s3}%s}\n"
+                                        .formatted(STORE, more);
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.bootstrap(yaml.apply(""));
+            awaitMessage(cluster, "BackupCurrent", "the nodes' release has no continuous backup");
+            assertThat(cluster.all(Deployment.class)).isEmpty();
+
+            cluster.nodes.reportRuleSet(5);
+            awaitMessage(cluster, "BackupCurrent", "there is no Secret s3");
+            String name = cluster.all(Deployment.class).getFirst().getMetadata().getName();
+            Resource<Deployment> deployment =
+                    cluster.client.resources(Deployment.class).inNamespace(cluster.namespace()).withName(name);
+
+            PodSpec pod = deployment.require().getSpec().getTemplate().getSpec();
+            assertThat(pod.getVolumes()).extracting(Volume::getName).contains("mirror").doesNotContain("key", "data");
+            assertThat(variables(pod.getContainers().subList(0, 1))).noneMatch(variable -> variable.startsWith("AWS_"));
+            assertThat(variables(pod.getContainers().subList(1, 2))).contains("AWS_SECRET_ACCESS_KEY");
+
+            cluster.apply(yaml.apply(", continuous: false"), Behaviour.GOOD);
+
+            cluster.await("no continuous backup", status -> ConditionType.BACKUP_CURRENT.findIn(status).isEmpty());
+            assertThat(deployment.get()).matches(left -> left == null || left.getSpec().getReplicas() == 0);
+            assertThat(cluster.client.persistentVolumeClaims().inNamespace(cluster.namespace()).withName(name).get())
+                    .matches(left -> left == null || left.isMarkedForDeletion());
         }
     }
 

@@ -11,6 +11,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.status.DiskSpace;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.ScriptedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -185,6 +186,10 @@ final class ScriptedNodes implements AutoCloseable {
 
     synchronized void reportDisk(String name, DiskSpace disk) {
         network.reportDisk(name, disk);
+    }
+
+    synchronized void reportRuleSet(int known) {
+        network.names().forEach(name -> network.reportRules(name, new NodeStatus.Rules(known, known, List.of())));
     }
 
     synchronized void stop(String name) {

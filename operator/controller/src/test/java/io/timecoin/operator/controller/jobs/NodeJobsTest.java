@@ -31,7 +31,8 @@ class NodeJobsTest {
         PodTemplateSpec pool = RevisionContent.of(network).pools().sequencedValues().getFirst();
 
         CronJob backups =
-                new BackupJobs(network, new BackupSpec("@daily", "backups", 7, null, List.of())).toClaim(pool);
+                new BackupJobs(network, new BackupSpec("@daily", "backups", 7, null, List.of(), null, null))
+                        .toClaim(pool);
 
         ObjectMeta pod = backups.getSpec().getJobTemplate().getSpec().getTemplate().getMetadata();
         assertThat(pod.getLabels())

@@ -42,7 +42,7 @@ record FakeBackups(FakeStore store, ChainFolder folder, TestArchive archive) {
 
     String restore(Optional<String> name) throws IOException {
         Path target = newDirectory();
-        new Download(folder, target).run(name);
+        new Download(folder, target, false).run(name, Optional.empty());
         return Files.readString(target.resolve("chain/blocks"));
     }
 

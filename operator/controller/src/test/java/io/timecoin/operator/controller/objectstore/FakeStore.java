@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -68,6 +69,19 @@ final class FakeStore implements S3Client {
      */
     void observe(Consumer<String> requests) {
         observer = requests;
+    }
+
+    /** Makes requests that the observer does not hear of. */
+    <T> T unobserved(Callable<T> requests) {
+        Consumer<String> paused = observer;
+        observer = _ -> {};
+        try {
+            return requests.call();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        } finally {
+            observer = paused;
+        }
     }
 
     Instant advance(Duration time) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.timecoin.operator.controller.OperatorMain;
+import io.timecoin.operator.platform.kubernetes.StoreOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -396,8 +397,8 @@ class ObjectStoreIT implements BucketContract {
 
     private static Map<String, String> behindProxy(Map<String, String> credentials) {
         Map<String, String> environment = new HashMap<>(credentials);
-        environment.put(ObjectStoreCommand.PROXY_USERNAME, LoopbackProxy.USER);
-        environment.put(ObjectStoreCommand.PROXY_PASSWORD, LoopbackProxy.PASSWORD);
+        environment.put(StoreOptions.PROXY_USERNAME, LoopbackProxy.USER);
+        environment.put(StoreOptions.PROXY_PASSWORD, LoopbackProxy.PASSWORD);
         return environment;
     }
 

@@ -77,7 +77,8 @@ class UploadTest implements BucketContract {
         assertThat(chain.backups()).hasSize(1);
         String keys = chain.key(chain.backups().getFirst().name(), BackupKeysFile.NAME);
         assertThat(openBucket().read(keys, 0, 9)).asString().isEqualTo("encrypted");
-        assertThat(new Download(chain, folder.resolve("restored")).run(Optional.empty())).contains("downloaded");
+        assertThat(new Download(chain, folder.resolve("restored"), false).run(Optional.empty(), Optional.empty()))
+                .contains("downloaded");
     }
 
     @Test

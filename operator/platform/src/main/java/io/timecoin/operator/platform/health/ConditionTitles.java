@@ -25,6 +25,7 @@ public final class ConditionTitles {
                     Map.entry(ConditionType.DISK_SPACE_AVAILABLE, "Low disk space"),
                     Map.entry(ConditionType.PROTOCOL_UPGRADABLE, "Protocol upgrade waits"),
                     Map.entry(ConditionType.BACKED_UP, "No current backup"),
+                    Map.entry(ConditionType.BACKUP_CURRENT, "Backup lags"),
                     Map.entry(ConditionType.MASTERNODES_SPREAD, "Single point of failure"));
 
     private ConditionTitles() {}

@@ -28,6 +28,9 @@ public final class Labels {
     /** Label of a backup's Pod: the name of its network. With {@link #NETWORK}, Services would select the Pod. */
     public static final String BACKUP_OF = "time-coin.io/backup-of";
 
+    /** Label of the claim and the Pod of a continuous backup: the name of its network. */
+    public static final String BACKUP_LOG_OF = "time-coin.io/backup-log-of";
+
     /** Annotation: hash of the object as the operator last applied it. */
     public static final String APPLIED = "time-coin.io/applied";
 

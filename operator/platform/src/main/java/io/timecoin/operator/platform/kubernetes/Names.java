@@ -32,6 +32,9 @@ public record Names(String network) {
     /** Entry of a Secret with a private key, in PEM. */
     public static final String KEY_ENTRY = "key.pem";
 
+    /** Entry of a masternode's key Secret with the public key, in hexadecimal digits. */
+    public static final String PUBLIC_KEY_ENTRY = "public-key";
+
     /** Entry of a masternode's key Secret with the token of its RPC port. */
     public static final String RPC_TOKEN_ENTRY = "rpc-token";
 
@@ -53,6 +56,16 @@ public record Names(String network) {
     /** CronJob that takes backups. */
     public String backups() {
         return network + "-backup";
+    }
+
+    /** Deployment and claim of the continuous backup. */
+    public String backupLog() {
+        return network + "-backup-log";
+    }
+
+    /** Pod in which {@code timenet restore} verifies a backup. */
+    public String backupCheck() {
+        return network + "-backup-check";
     }
 
     /** ConfigMap with the encrypted keys that each backup carries. */

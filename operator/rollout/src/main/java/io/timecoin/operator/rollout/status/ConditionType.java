@@ -45,6 +45,8 @@ public enum ConditionType {
     MONITORED("Monitored"),
     /** The last scheduled backup completed in time; only with {@code spec.backup}. */
     BACKED_UP("BackedUp"),
+    /** The object store has everything that was final a minute ago; only with a continuous backup. */
+    BACKUP_CURRENT("BackupCurrent"),
     /** A backup carries the current keys; only with {@code spec.backup}, on Mainnet or with recipients. */
     KEYS_BACKED_UP("KeysBackedUp"),
     /** The console's Pod is ready; only while the console is enabled. */

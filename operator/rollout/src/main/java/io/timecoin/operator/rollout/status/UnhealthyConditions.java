@@ -33,6 +33,7 @@ public final class UnhealthyConditions {
         return ConditionType.MASTERNODES_SPREAD.matches(condition)
                 || ConditionType.DISK_SPACE_AVAILABLE.matches(condition)
                 || ConditionType.PROTOCOL_UPGRADABLE.matches(condition)
+                || ConditionType.BACKUP_CURRENT.matches(condition)
                 || ConditionType.KEYS_BACKED_UP.matches(condition);
     }
 
