@@ -8,6 +8,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /** Serves a {@link LogSource} on the loopback interface, one request at a time. It has only public data. */
@@ -27,7 +28,7 @@ final class MirrorServer implements AutoCloseable {
      * @throws IOException if the port is in use
      */
     MirrorServer(int port, LogSource source) throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
         serve(LogSource.STATE, _ -> source.state().toBytes());
         serve(LogSource.GENESIS, _ -> source.genesis());
         serve(
