@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells which voters take no part in real payments, from what the other nodes have seen (user-gates.md,
- * Payments). The probe cannot show that, because it claims, locks and stores nothing.
+ * Tells which voters take no part in real payments, from what the other nodes have seen (user-gates.md, Payments). The
+ * probe cannot show that, because it claims, locks and stores nothing.
  *
  * <p>Only payments that became final count as missed, so rivals, frozen coins and junk count against nobody. Once too
  * many voters fail, nothing becomes final, and the payments that stay pending are the evidence.
