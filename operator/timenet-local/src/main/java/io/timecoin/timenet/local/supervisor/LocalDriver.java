@@ -3,6 +3,7 @@ package io.timecoin.timenet.local.supervisor;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.ProcessRecord;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
@@ -11,10 +12,13 @@ import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.operator.platform.ClientProbe;
 import io.timecoin.operator.platform.CollateralTracker;
 import io.timecoin.operator.platform.EndorsementList;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.platform.RegistrationRequest;
+import io.timecoin.operator.rollout.ClientBaseline;
+import io.timecoin.operator.rollout.network.CheckJobResult;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
@@ -23,6 +27,7 @@ import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.RevisionFields;
+import io.timecoin.operator.rollout.network.UserChecks;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.timenet.local.process.NodeFailure;
@@ -137,6 +142,28 @@ public final class LocalDriver implements AutoCloseable {
     /** Runs the checks that the stored rollout waits for, and returns the results so far by pool. */
     Map<String, PreflightResult> preflight(TimeNetworkStatus stored) {
         return preflight.reconcile(stored);
+    }
+
+    /**
+     * Calls the masternodes with the network's token, if the stored rollout needs that. A local network runs no Jobs.
+     */
+    UserChecks userChecks(TimeNetworkStatus stored, Observation observed) {
+        if (!ClientBaseline.isNeeded(stored)) {
+            return UserChecks.NONE;
+        }
+        List<String> tokens = StateFiles.readText(network.rpcToken()).map(String::strip).stream().toList();
+        List<ClientProbe.Target> targets =
+                observed.masternodes().stream()
+                        .filter(one -> one.status().isPresent())
+                        .map(one ->
+                                new ClientProbe.Target(
+                                        one.name(),
+                                        one.instance().orElseThrow(),
+                                        network.node(one.name()).access(ports),
+                                        tokens,
+                                        Optional.empty()))
+                        .toList();
+        return new UserChecks(client.clients().of(targets), new CheckJobResult.Unsupported());
     }
 
     private Map<String, String> nodeIds(List<NodeSlot> nodeSlots) {

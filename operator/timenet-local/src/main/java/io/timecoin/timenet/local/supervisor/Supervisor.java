@@ -132,6 +132,7 @@ public final class Supervisor {
             LocalHistory history = new LocalHistory(network);
             history.record(desired.getSpec());
             Observation polled = driver.observe(desired).withPreflight(driver.preflight(previous));
+            polled = polled.withUserChecks(driver.userChecks(previous, polled));
             history.record(polled);
             Observation observed = polled.withWorkloads(polled.workloads().withRestoreAdvice(history.restoreAdvice()));
             driver.persistEndorsements(desired, observed);
