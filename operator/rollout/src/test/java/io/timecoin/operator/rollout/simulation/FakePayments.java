@@ -50,7 +50,7 @@ final class FakePayments {
                                         && !network.seats.withoutLocks.contains(node.name))
                         .toList();
         List<FakeNode> voting = able.stream().filter(node -> !node.ignoresPayments).toList();
-        voters.stream()
+        network.nodes().stream()
                 .filter(node -> !able.contains(node))
                 .forEach(node -> node.payments.heldBackAt = Optional.of(to));
         arePending = voting.size() < quorum.votes();

@@ -22,6 +22,13 @@ record Fault(String name, Behaviour behaviour, Optional<Defect> defect) {
     static final Fault SIGNS_ONCE = of(Defect.SIGNS_ONCE);
     static final Fault ABSTAINS = of(Defect.ABSTAINS);
 
+    /** The faults that only users notice: those who pay, those who call a node, and their own check. */
+    static final List<Fault> OF_USERS =
+            List.of(
+                    of(Defect.IGNORES_PAYMENTS),
+                    of(Defect.REFUSES_CLIENTS),
+                    new Fault("fails_check", Behaviour.GOOD, Optional.empty()));
+
     /** The faults that the gates find in a voter's first wave, or in the blocks. */
     static final List<Fault> ALL =
             Stream.concat(
@@ -48,7 +55,8 @@ record Fault(String name, Behaviour behaviour, Optional<Defect> defect) {
     }
 
     static Optional<Fault> ofImage(String image) {
-        return Stream.concat(ALL.stream(), Stream.of(SIGNS_ONCE, ABSTAINS))
+        return Stream.of(ALL, List.of(SIGNS_ONCE, ABSTAINS), OF_USERS)
+                .flatMap(List::stream)
                 .filter(fault -> image.startsWith(fault.name + "/"))
                 .findFirst();
     }

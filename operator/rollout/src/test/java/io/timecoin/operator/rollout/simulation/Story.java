@@ -38,6 +38,7 @@ final class Story {
     private final Optional<Perils> perils;
 
     private final Optional<Aftermath> aftermath;
+    private final Optional<Customers> customers;
 
     private Story(long seed, boolean hasPerils) {
         dice = new Dice(seed);
@@ -53,6 +54,8 @@ final class Story {
         caretaker = new Caretaker(world, owner, mishaps);
         isCalm = dice.oneIn(5);
         perils = hasPerils && !isLarge ? Optional.of(new Perils(ofPerils, world, owner, caretaker)) : Optional.empty();
+        customers =
+                perils.map(known -> new Customers(new Dice(Long.reverse(seed) + 1), world, owner, known, caretaker));
         aftermath = perils.map(known -> new Aftermath(new Dice(seed ^ Long.MIN_VALUE), world, owner, known));
     }
 
@@ -77,6 +80,7 @@ final class Story {
     }
 
     private void tell() {
+        customers.ifPresent(Customers::prepare);
         perils.ifPresent(Perils::prepare);
         perils.ifPresent(Perils::episode);
         if (dice.oneIn(4) && !world.hasStableFault()) {
@@ -87,6 +91,7 @@ final class Story {
             episode();
         }
         caretaker.followTheConditions();
+        customers.ifPresent(Customers::episode);
         aftermath.ifPresent(Aftermath::episode);
     }
 
