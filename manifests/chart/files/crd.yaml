@@ -3337,6 +3337,11 @@ spec:
                           it does not count towards the deadline.
                         format: date-time
                         type: string
+                      openedAt:
+                        description: Since when a quorum of the own voters has been
+                          deciding the next block, as after a request for it.
+                        format: date-time
+                        type: string
                       quorumSince:
                         description: Since when the network's own live voters have
                           been a quorum without interruption.

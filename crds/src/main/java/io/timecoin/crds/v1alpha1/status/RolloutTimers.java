@@ -21,16 +21,20 @@ public record RolloutTimers(
         @JsonPropertyDescription(
                         "Since when the waves have been blocked by an excused voter that stays down on the change.")
                 @SchemaFrom(type = String.class)
-                @Nullable Instant blockedSince) {
+                @Nullable Instant blockedSince,
+        @JsonPropertyDescription(
+                        "Since when a quorum of the own voters has been deciding the next block, as after a request for it.")
+                @SchemaFrom(type = String.class)
+                @Nullable Instant openedAt) {
 
     /** No timer is running. */
-    public static final RolloutTimers NONE = new RolloutTimers(null, null, null, null);
+    public static final RolloutTimers NONE = new RolloutTimers(null, null, null, null, null);
 
     public RolloutTimers withDeadlineSince(@Nullable Instant time) {
-        return new RolloutTimers(decidedAt, time, quorumSince, blockedSince);
+        return new RolloutTimers(decidedAt, time, quorumSince, blockedSince, openedAt);
     }
 
     public RolloutTimers withBlockedSince(@Nullable Instant time) {
-        return new RolloutTimers(decidedAt, deadlineSince, quorumSince, time);
+        return new RolloutTimers(decidedAt, deadlineSince, quorumSince, time, openedAt);
     }
 }

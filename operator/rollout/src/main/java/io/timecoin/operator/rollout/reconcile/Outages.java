@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tells a masternode that is merely away, and will return as it was, from one that its revision keeps down. */
@@ -123,9 +124,9 @@ public final class Outages {
     }
 
     /**
-     * Returns the slot at which the chain has stopped although its voters are live, as with an image that signs blocks
-     * and never proposes one. The own voters must be a quorum, or other owners may be the cause. A rollout must be in
-     * progress.
+     * Returns the slot, or the time at which a quorum opened an extra block, since which the chain has stopped although
+     * its voters are live, as with an image that signs blocks and never proposes one. The own voters must be a quorum,
+     * or other owners may be the cause. A rollout must be in progress.
      */
     public static Optional<Instant> undecidedSlot(ReconcileContext context) {
         Instant quorumSince = context.timers().quorumSince();
@@ -136,12 +137,11 @@ public final class Outages {
         Duration interval = context.input().blockInterval();
         Instant expected =
                 Objects.requireNonNullElse(context.input().chain().status().slotSeenAt(), quorumSince).plus(interval);
-        return context.network()
-                .headSlot()
-                .map(head -> head.plus(interval))
-                .filter(due ->
-                        Stream.of(due, quorumSince, expected)
-                                .allMatch(since -> !context.now().isBefore(since.plus(NO_BLOCK_LIMIT))));
+        Optional<Instant> slot = context.network().headSlot().map(head -> head.plus(interval));
+        Predicate<Instant> isLongAgo = since -> !context.now().isBefore(since.plus(NO_BLOCK_LIMIT));
+        return OpenHeight.since(context.input(), context.timers())
+                .filter(opened -> slot.filter(opened::isBefore).isPresent() && isLongAgo.test(opened))
+                .or(() -> slot.filter(due -> Stream.of(due, quorumSince, expected).allMatch(isLongAgo)));
     }
 
     private static boolean hadTimeToStart(ReconcileContext context, Masternode masternode) {

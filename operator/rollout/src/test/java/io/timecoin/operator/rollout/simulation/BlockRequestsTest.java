@@ -84,6 +84,18 @@ class BlockRequestsTest {
     }
 
     @Test
+    void aRequestedBlockThatAQuorumDoesNotDecideFailsTheChangeBeforeItsSlot() {
+        ObservedRollout rollout = beforeSlot(590);
+        rollout.scenario.edit(tree -> tree.withObject("/rollout").put("strategy", "AllAtOnce"));
+        rollout.upgrade(Behaviour.GOOD).network.define(Revision.of(rollout.scenario.spec()), Defect.NEVER_PROPOSES);
+        long slots = rollout.network.scheduledBlocks();
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(rollout.scenario.rollout().failure()).contains("a live quorum has not decided it");
+        assertThat(rollout.network.scheduledBlocks()).isEqualTo(slots);
+    }
+
+    @Test
     void aConfigMapThatTurnsBadMidwaySilencesOneVoterAlsoThroughTheRollback() {
         ObservedRollout rollout = beforeSlot(590).upgrade(Behaviour.GOOD).untilChanged(1);
         rollout.network.spoilStarts(Set.of("gold"), Behaviour.NEVER_SIGNS);

@@ -234,11 +234,21 @@ record FakeObserver(
         List<NodeStatus.MemberActivity> members =
                 nodes.stream().filter(node -> counted.contains(node.name)).map(node -> activity(self, node)).toList();
         int active = (int) members.stream().filter(NodeStatus.MemberActivity::active).count();
-        return new NodeStatus.Consensus(active, members.size(), quorum, self.height + 1, members);
+        return new NodeStatus.Consensus(
+                active,
+                members.size(),
+                quorum,
+                self.height + 1,
+                0,
+                nodes.stream().anyMatch(node -> node.openedHeight == self.height + 1) ? "Propose" : "Idle",
+                "",
+                members,
+                List.of());
     }
 
     private NodeStatus.MemberActivity activity(FakeNode self, FakeNode other) {
         Optional<Instant> heartbeat = lastHeartbeat(self, other);
+        Optional<Instant> lastVote = other.payments.lastVote().filter(self.upAt::isBefore);
         return new NodeStatus.MemberActivity(
                 other.nodeId,
                 other.ownName(),
@@ -246,8 +256,9 @@ record FakeObserver(
                 seen(self, other),
                 other.lastLed > self.heightAtStart ? other.lastLed : 0,
                 heartbeat,
-                other.payments.lastVote().filter(self.upAt::isBefore),
-                Optional.empty());
+                lastVote,
+                Optional.empty(),
+                lastVote);
     }
 
     /**
