@@ -119,24 +119,26 @@ final class RolloutStart {
             // An image that no host can pull cures no halt, and would make a short one long.
             return Preflight.evaluate(context);
         }
+        // Chosen before the halt is noted, after which the rollout would look like a staged cure that is under way.
+        RolloutStrategy strategy = Strategies.choose(context);
         if (Strategies.needsNoBlocks(context)) {
             return PartialDecision.of(context, state -> state.excuseNone(!Strategies.isFirstStart(context)))
                     .then(next -> Preflight.skip(next, "the chain has halted"))
-                    .then(RolloutStart::beginWaves);
+                    .then(next -> beginWaves(next, strategy));
         }
         boolean lacksQuorum = context.input().chain().lacksQuorum();
         if (lacksQuorum && !context.input().isInBriefOutage() && StagedCure.hasPatients(context)) {
             return PartialDecision.of(context, RolloutState::noteHalt)
                     .then(next -> Preflight.skip(next, "the chain has halted"))
-                    .then(RolloutStart::beginWaves);
+                    .then(next -> beginWaves(next, strategy));
         }
         return lacksQuorum || context.input().chain().liveness() == ChainLiveness.DOUBTFUL
                 ? PartialDecision.of(context).waitFor(QuorumBudget.obstacle(context.network()))
-                : Preflight.evaluate(context).then(RolloutStart::beginWaves);
+                : Preflight.evaluate(context).then(next -> beginWaves(next, strategy));
     }
 
-    private static PartialDecision beginWaves(ReconcileContext context) {
-        return PartialDecision.of(context, state -> state.chooseStrategy(Strategies.choose(context)))
+    private static PartialDecision beginWaves(ReconcileContext context, RolloutStrategy strategy) {
+        return PartialDecision.of(context, state -> state.chooseStrategy(strategy))
                 .then(RolloutStart::announce)
                 .to(new Move.NextWave());
     }

@@ -61,7 +61,9 @@ public final class StagedCure {
     /** Whether the first stage has not brought the quorum back in time, so that all masternodes get the change. */
     public static boolean hasFailed(ReconcileContext context) {
         Instant lost = context.input().chain().status().quorumLostSince();
-        if (lost == null || !isUnderWay(context) || !context.network().lacksQuorum()) {
+        if (lost == null
+                || !isUnderWay(context)
+                || !(context.network().lacksQuorum() || Outages.haveStoppedChain(context))) {
             return false;
         }
         Instant from = Collections.max(List.of(lost.plus(Outages.QUORUM_LOST_LIMIT), context.current().startedAt()));

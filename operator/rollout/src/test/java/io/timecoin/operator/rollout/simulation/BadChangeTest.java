@@ -323,14 +323,16 @@ class BadChangeTest {
     static ObservedRollout afterShortHalt(String onFailure, Behaviour kind) {
         ObservedRollout rollout =
                 new ObservedRollout(Networks.withRollout(voters(4, "2s"), tree -> tree.put("onFailure", onFailure)));
-        return rollout.whileAway(List.of("gold-1", "gold-2"), Duration.ofSeconds(70), () -> rollout.upgrade(kind));
+        return rollout.whileAway(List.of("gold-1", "gold-2"), Duration.ofSeconds(190), () -> rollout.upgrade(kind));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2s", "10m"})
     void anImageThatNeverProposesFailsTwoMinutesAfterItsBlockWasDue(String interval) {
-        ObservedRollout rollout = new ObservedRollout(voters(4, interval)).upgrade(Behaviour.GOOD);
-        rollout.network.define(Revision.of(rollout.scenario.spec()), Defect.NEVER_PROPOSES);
+        ObservedRollout rollout = new ObservedRollout(voters(4, interval));
+        // With extra blocks, such an image does not reach the last wave.
+        rollout.network.follow(4);
+        rollout.upgrade(Behaviour.GOOD).network.define(Revision.of(rollout.scenario.spec()), Defect.NEVER_PROPOSES);
         Instant due = rollout.untilChanged(4).network.nextSlot();
 
         rollout.until(() -> rollout.scenario.rollout().failure() != null);

@@ -86,6 +86,8 @@ class GoodChangeTest {
                                         tree.put("progressDeadline", "2m")
                                                 .withObject("/gates/blocks")
                                                 .put("minAdvance", 1)));
+        // An extra block would come before the deadline.
+        rollout.network.follow(4);
         long height = rollout.upgrade(Behaviour.GOOD).untilChanged(changed).network.height();
 
         rollout.network.voteLate("gold-0");

@@ -310,7 +310,7 @@ class ProofTest {
 
     @Test
     void norForTheOneThatWouldRegisterAnUnprovenNewcomer() {
-        ObservedRollout rollout = withoutExtraBlocks(running(4));
+        ObservedRollout rollout = running(4);
         rollout.scenario.edit(tree -> addPool(tree, "extra", 1).withObject("/labels").put("team", "b"));
         rollout.until(() -> rollout.scenario.operator.actions().contains(new Action.Register("extra-0")));
         rollout.network.nodes().forEach(node -> node.proposes = false);
