@@ -57,6 +57,7 @@ record WrongValues(Random random, List<Long> numbers, List<Hash> hashes, List<Pu
                     field.filter(_ -> random.nextInt(3) > 0).map(present -> other(element(type), present));
             case List<?> items -> otherItems(element(type), items);
             case Transaction whole -> ((TransactionFields) otherField(TransactionFields.of(whole))).whole();
+            case Record variant when variant.getClass().getRecordComponents().length == 0 -> any(type);
             case Record fields -> otherField(fields);
             default -> throw new IllegalStateException("no forgery for " + type);
         };
@@ -133,9 +134,6 @@ record WrongValues(Random random, List<Long> numbers, List<Hash> hashes, List<Pu
 
     private Object otherField(Record value) {
         RecordComponent[] fields = value.getClass().getRecordComponents();
-        if (fields.length == 0) {
-            return value;
-        }
         Object[] values = Arrays.stream(fields).map(field -> read(field, value)).toArray();
         int index = random.nextInt(fields.length);
         values[index] = other(fields[index].getGenericType(), values[index]);
