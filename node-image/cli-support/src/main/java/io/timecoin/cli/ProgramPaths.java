@@ -19,7 +19,7 @@ public record ProgramPaths(String timenet, String timeCli) {
             List.of(
                     """
                     up join endorse plan status console upgrade pause resume promote rollback wait history recover logs report
-                    kill stop start node down ls faucet compose load check image test sim bench release --help\
+                    restore kill stop start node down ls faucet compose load check image test sim bench release --help\
                     """
                             .split("\\s+", -1));
 

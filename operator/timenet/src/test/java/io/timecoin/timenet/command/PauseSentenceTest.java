@@ -29,7 +29,7 @@ class PauseSentenceTest {
 
             String said = places.run("pause --on current").output();
 
-            assertThat(said).contains("timenet resume ends the pause");
+            assertThat(said).contains("timenet resume --on current ends the pause");
             assertThat(said.contains("the rollback that was requested continues")).as(said).isEqualTo(continues);
         }
     }

@@ -42,7 +42,7 @@ class StaleStatusTest {
 
     /** They ask the nodes, use no network, or need more than this test has: a starting operator, a shared chain. */
     private static final String OTHERS =
-            "join console recover logs report down ls faucet load check stop start kill node compose image supervise";
+            "join console recover restore logs report down ls faucet load check stop start kill node compose image supervise";
 
     private final Places places;
 

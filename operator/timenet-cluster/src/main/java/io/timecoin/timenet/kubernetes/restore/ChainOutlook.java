@@ -38,7 +38,7 @@ enum ChainOutlook {
                             "these keys are no quorum, so the chain continues only once other owners rewind to the same block");
             case NEEDS_RECOVERY ->
                     Optional.of(
-                            "the chain cannot continue by itself, because the other owners' voters are no quorum: run timenet recover with them if they have the chain, or else rewind together");
+                            "the chain cannot continue by itself, because the other owners' voters are no quorum: if they have the chain, the other owners run timenet recover with you, or else you rewind together");
             case NEEDS_REWIND ->
                     Optional.of(
                             "the chain cannot continue without a rewind, because all its voters are restored: add --rewind, which gives up whatever came after the backup");
