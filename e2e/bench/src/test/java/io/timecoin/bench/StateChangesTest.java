@@ -40,6 +40,8 @@ class StateChangesTest {
                     Map.entry("inspect", READS),
                     Map.entry("backup", READS),
                     Map.entry("archive", new Excused("it runs a full node of its own, which signs nothing")),
+                    Map.entry("mirror", new Excused("it runs a full node of its own, which signs nothing")),
+                    Map.entry("check-backup", READS),
                     Map.entry("verify", READS),
                     Map.entry("snapshot export", READS),
                     Map.entry("snapshot verify", READS),

@@ -5,6 +5,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.ManifestArgument;
+import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.command.option.TimeoutOption;
@@ -30,6 +31,8 @@ final class RestoreNetwork implements Callable<Integer> {
     private final CliContext context;
 
     @Mixin private final PlatformOption on = new PlatformOption();
+
+    @Mixin private final NetworkOption network = new NetworkOption();
 
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
@@ -91,8 +94,8 @@ final class RestoreNetwork implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
         CommandException.require(
-                on.kind() != PlatformOption.Kind.LOCAL,
-                "name the cluster, as with --on current. A local network is restored with timenet node NODE restore: see docs/backups.md");
+                !(rehearse && (rewind || keepTokens || confirmed)),
+                "--rehearse creates no network, so it takes neither --rewind, --keep-tokens nor --yes");
         CommandException.require(file.isGiven(), "name the network's manifest: timenet restore FILE");
         CommandException.require(
                 genesisHash.filter(hash -> !hash.matches("[0-9a-f]{64}")).isEmpty(),
@@ -110,10 +113,14 @@ final class RestoreNetwork implements Callable<Integer> {
                         confirmed,
                         Optional.of(timeout.limit()).filter(WaitLimit::isFixed).map(WaitLimit::time),
                         timeout.limit().time());
-        try (Target target = Target.of(context, on, Optional.empty())) {
+        try (Target target = Target.of(context, on, network.name())) {
             NetworkManifest manifest = target.takeManifest(file);
             target.announce(manifest.name());
-            new ClusterRestore(context, (KubernetesPlatform) target.platform(), manifest, options).run();
+            if (!(target.platform() instanceof KubernetesPlatform cluster)) {
+                throw CommandException.badInput(
+                        "name the cluster, as with --on current. A local network is restored with timenet node NODE restore: see docs/backups.md");
+            }
+            new ClusterRestore(context, cluster, manifest, options).run();
         }
         return ExitCode.OK.number();
     }

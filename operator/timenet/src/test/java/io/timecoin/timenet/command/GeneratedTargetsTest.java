@@ -60,6 +60,7 @@ class GeneratedTargetsTest {
                     new Change("down", NONE, Naming.ARGUMENT, true),
                     new Change("down", "--data", Naming.OPTION_ONLY, true),
                     new Change("recover", "--lost gold-0 --yes", Naming.OPTION_ONLY, false),
+                    new Change("restore", "~/net.yaml", Naming.MANIFEST, false),
                     new Change("faucet", "ADDRESS 1", Naming.OPTION_ONLY, false),
                     new Change("load", NONE, Naming.OPTION_ONLY, false),
                     new Change("stop", "gold-0", Naming.OPTION_ONLY, true),

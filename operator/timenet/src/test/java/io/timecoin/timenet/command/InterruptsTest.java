@@ -46,6 +46,7 @@ class InterruptsTest {
                     new Case("promote", "-n joined", "nothing was changed"),
                     new Case("rollback", "-n joined", "nothing was changed"),
                     new Case("recover", "--lost free-0", "nothing was changed"),
+                    new Case("restore", "~/net.yaml", "nothing was changed"),
                     new Case("report", "~/report.zip", "report.zip is complete if it exists"),
                     new Case("kill", "gold-0", "gold-0 may have been killed"),
                     new Case("stop", "gold-0", "stays down until timenet start gold-0"),
