@@ -91,7 +91,7 @@ class BadReleasesIT {
                             .contains("payments: free-0 votes for no real payment");
                 });
 
-        assertOnlyTheCanaryWasReplaced(before);
+        assertOnlyReplaced("free-0", before);
     }
 
     @Test
@@ -110,10 +110,15 @@ class BadReleasesIT {
                                 .isPresent());
         network.kubectl("apply", "-f", Files.writeString(folder.resolve("check.yaml"), CHECK).toString());
 
-        assertThat(awaitRolledBack(Images.NEXT_NODE).failure())
-                .contains("job: free-0 has failed the check smoke")
+        RolloutStatus rollout = awaitRolledBack(Images.NEXT_NODE);
+
+        // The canary of the previous test has missed blocks, and may therefore go last.
+        assertThat(rollout.failedMasternodes()).hasSize(1);
+        String canary = rollout.failedMasternodes().getFirst();
+        assertThat(rollout.failure())
+                .contains("job: %s has failed the check smoke".formatted(canary))
                 .endsWith("exited with 1: version 1.8.1 answers to ***");
-        assertOnlyTheCanaryWasReplaced(before);
+        assertOnlyReplaced(canary, before);
         assertThat(network.kubectl("get", "jobs", "-o", "name")).contains("testnet-gate-");
     }
 
@@ -161,10 +166,10 @@ class BadReleasesIT {
         return rollout;
     }
 
-    private void assertOnlyTheCanaryWasReplaced(SortedMap<String, String> before) {
+    private void assertOnlyReplaced(String canary, SortedMap<String, String> before) {
         SortedMap<String, String> after = network.uids();
         assertThat(before.keySet())
                 .filteredOn(pod -> !Objects.equals(before.get(pod), after.get(pod)))
-                .containsExactly(network.pod("free-0"));
+                .containsExactly(network.pod(canary));
     }
 }
