@@ -128,20 +128,18 @@ class BadReleasesIT {
     @Timeout(value = 25, unit = TimeUnit.MINUTES) // an upgrade, three minutes, and the way back
     void aReleaseThatCrashesAfterThreeMinutesIsRolledBack() {
         network.upgradeTo(FaultyReleases.CRASHES_LATER);
-        network.await(
-                "complete or failed",
-                status ->
-                        network.isAboutSpec(status)
-                                && (TestNetwork.isTrue(status, "RolloutComplete")
-                                        || requireNonNull(status.rollout()).failure() != null));
-        // The probation takes a third crash for a loop.
-        network.await(
-                "crashing or failed",
-                status ->
-                        requireNonNull(status.rollout()).failure() != null
-                                || network.pods().stream()
-                                        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                                        .anyMatch(node -> node.getRestartCount() > 1));
+        // The third crash counts as a loop. One wait for that could outlast its limit.
+        for (int crashes = 1; crashes < 3; crashes++) {
+            int expected = crashes;
+            network.await(
+                    "crashing or failed",
+                    status ->
+                            network.isAboutSpec(status)
+                                    && (requireNonNull(status.rollout()).failure() != null
+                                            || network.pods().stream()
+                                                    .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+                                                    .anyMatch(node -> node.getRestartCount() >= expected)));
+        }
         network.await("failed", status -> requireNonNull(status.rollout()).failure() != null);
 
         assertThat(awaitRolledBack(FaultyReleases.CRASHES_LATER).failure()).doesNotStartWith("job");

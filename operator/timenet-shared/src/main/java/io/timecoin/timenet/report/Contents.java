@@ -56,6 +56,8 @@ public final class Contents {
     /** Adds the status of a TimeNetwork, all of whose fields the operator or supervisor writes for display. */
     public void addStatus(JsonNode status) {
         documents.put("status.json", status);
+        // The user's check gets the name of a masternode in a variable.
+        shown.addAll(status.findValuesAsText("name"));
     }
 
     /** Adds the allowed fields of Kubernetes objects, and masks their variables everywhere. */
