@@ -82,7 +82,7 @@ class RolloutCoreScenariosTest {
     @Test
     void tenMasternodesWithACanaryWaitForOneTenMinuteBlockAndTheFinalGateForAnother() {
         Cluster mainnet = new Cluster(10, TEN_MINUTES);
-        mainnet.operator.configure(rollout -> rollout.put("canary", 1));
+        mainnet.operator.configure(rollout -> rollout.put("canary", 1).withObject("/gates/blocks").put("early", false));
         mainnet.running(CURRENT);
         // The block that proves the canary is due a minute after the start.
         mainnet.network.run(Duration.ofMinutes(9));
@@ -112,7 +112,10 @@ class RolloutCoreScenariosTest {
     @Test
     void theFinalGateCountsABlockThatCameDuringTheLastWave() {
         Cluster cluster = new Cluster(4, Duration.ofMinutes(2)).running(CURRENT);
-        cluster.operator.configure(rollout -> rollout.withObject("/gates/handshakes").put("stableFor", "150s"));
+        cluster.operator.configure(rollout -> {
+            rollout.withObject("/gates/handshakes").put("stableFor", "150s");
+            rollout.withObject("/gates/blocks").put("early", false);
+        });
 
         cluster.upgrade(NEXT);
 
