@@ -73,6 +73,7 @@ class CrdRulesIT {
                     "rollout: {canary: 0} ~ `peers: [{address: \"seed:65536\"}]` ~ the port of a peer must be from 1 to 65535 ~ `peers: [{address: \"seed:65535\"}]`",
                     "rollout: {canary: 0} ~ restore: {rewind: true} ~ set either claimName or objectStore ~ restore: {rewind: true, objectStore: {url: 's3://b'}}",
                     "rollout: {canary: 0} ~ restore: {rewind: true, claimName: a, objectStore: {url: 's3://b'}} ~ set either claimName or objectStore ~ restore: {rewind: true, claimName: a}",
+                    "rollout: {canary: 0} ~ restore: {rewind: true, claimName: a, lastEntry: none} ~ lastEntry needs objectStore ~ restore: {rewind: true, objectStore: {url: 's3://b'}, lastEntry: none}",
                     "rollout: {canary: 0} ~ backup: {schedule: a, claimName: a, objectStore: {url: 's3://b/../c'}} ~ spec.backup.objectStore.url in body should match ~ backup: {schedule: a, claimName: a, objectStore: {url: 's3://b/v1.0/c/'}}",
                     "rollout: {canary: 0} ~ restore: {rewind: true, objectStore: {url: 's3://b', endpoint: 'https://me:pw@s3.example'}} ~ spec.restore.objectStore.endpoint in body should match ~ restore: {rewind: true, objectStore: {url: 's3://b', endpoint: 'http://[::1]:9000'}}",
                     "canary: 0 ~ `gates: {interval: 99ms}` ~ interval must be from 100ms to 10m ~ `gates: {interval: 100ms}`",

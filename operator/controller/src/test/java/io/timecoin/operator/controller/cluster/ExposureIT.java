@@ -12,9 +12,12 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.timecoin.operator.controller.resources.RpcVolumes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.simulation.Behaviour;
+import io.timecoin.stub.SelfSigned;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -27,7 +30,9 @@ class ExposureIT {
     }
 
     @Test
-    void aNewNetworkExposesRpcOnlyOnceItsNodesServeTls(ApiServer.Running server) {
+    void aNewNetworkExposesRpcOnlyOnceItsNodesServeTls(ApiServer.Running server, @TempDir Path folder)
+            throws Exception {
+        SelfSigned certificate = SelfSigned.in(folder);
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.apply(exposed(""), Behaviour.GOOD);
             assertThat(cluster.awaitCondition("Degraded", "SpecUnsafe").getMessage())
@@ -47,6 +52,7 @@ class ExposureIT {
             cluster.awaitCondition("Degraded", "TlsSecretMissing");
             assertThat(rpcType(cluster)).isEqualTo("ClusterIP");
 
+            cluster.nodes.serveTls(certificate.tls());
             server.kubectl(
                     "-n",
                     cluster.namespace(),
@@ -54,8 +60,8 @@ class ExposureIT {
                     "secret",
                     "generic",
                     "cert",
-                    "--from-literal=tls.crt=a",
-                    "--from-literal=tls.key=b");
+                    "--from-literal=tls.crt=" + certificate.certificatePem(),
+                    "--from-literal=tls.key=" + certificate.keyPem());
             cluster.awaitTrue("exposed", () -> rpcType(cluster).equals("LoadBalancer"));
             assertThat(cluster.all(Pod.class))
                     .hasSize(4)

@@ -40,12 +40,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import javax.net.ssl.SSLContext;
 
 /** The fake nodes of one network. Their chain follows the real clock, and they serve HTTP on loopback. */
 final class ScriptedNodes implements AutoCloseable {
 
     private final FakeNetwork network;
     private final Map<String, HttpServer> servers = new ConcurrentHashMap<>();
+    private final Map<String, OptionalTlsPort> tlsPorts = new ConcurrentHashMap<>();
     private Optional<ScriptedChain> chain = Optional.empty();
     private boolean isMainnet;
     private boolean paymentsHeld;
@@ -157,7 +159,16 @@ final class ScriptedNodes implements AutoCloseable {
     }
 
     InetSocketAddress address(String name) {
-        return Optional.ofNullable(servers.get(name)).orElseThrow().getAddress();
+        return Optional.ofNullable(tlsPorts.get(name))
+                .map(OptionalTlsPort::address)
+                .orElseGet(() -> Optional.ofNullable(servers.get(name)).orElseThrow().getAddress());
+    }
+
+    /** Lets the present nodes serve HTTPS too. */
+    void serveTls(SSLContext tls) throws IOException {
+        for (Map.Entry<String, HttpServer> node : servers.entrySet()) {
+            tlsPorts.put(node.getKey(), new OptionalTlsPort(node.getValue().getAddress(), tls));
+        }
     }
 
     /** Sets what a crashing node logs last. */
@@ -315,6 +326,7 @@ final class ScriptedNodes implements AutoCloseable {
 
     @Override
     public void close() {
+        tlsPorts.values().forEach(OptionalTlsPort::close);
         servers.values().forEach(server -> server.stop(0));
         chain.ifPresent(ScriptedChain::close);
     }
