@@ -14,6 +14,7 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,10 +34,10 @@ class LateSecretsIT {
         MasternodeKey funding = MasternodeKey.generate();
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.apply(yaml, Behaviour.GOOD);
-            awaitWaitFor(cluster, "vault");
+            awaitWaitFor(cluster, "vault", "^\\(1\\) Secret treasury.*\\(2\\) Secret vault");
             supply(cluster, "vault", "0", voter);
             reconcileNow(cluster);
-            awaitWaitFor(cluster, "treasury");
+            awaitWaitFor(cluster, "treasury", "^Secret treasury");
 
             supply(cluster, "treasury", "key.pem", funding);
             reconcileNow(cluster);
@@ -77,13 +78,13 @@ class LateSecretsIT {
         }
     }
 
-    private static void awaitWaitFor(TestCluster cluster, String secret) {
+    private static void awaitWaitFor(TestCluster cluster, String secret, String message) {
         cluster.await(
                 "waiting for " + secret,
                 status ->
                         ConditionType.READY
                                 .findIn(status)
-                                .filter(ready -> ready.getMessage().startsWith("Secret " + secret))
+                                .filter(ready -> Pattern.compile(message).matcher(ready.getMessage()).find())
                                 .isPresent());
         assertThat(cluster.find(Secret.class, secret)).isEmpty();
         assertThat(cluster.find(ConfigMap.class, "testnet-genesis")).isEmpty();
