@@ -54,8 +54,8 @@ final class BlockRequester {
         if (voters.isEmpty()) {
             return List.of();
         }
-        int chosen =
-                (int) (((context.now().toEpochMilli() * SPREAD) >>> Integer.SIZE) * voters.size() >>> Integer.SIZE);
+        long fraction = (context.now().toEpochMilli() * SPREAD) >>> Integer.SIZE;
+        int chosen = (int) ((fraction * voters.size()) >>> Integer.SIZE);
         return List.of(new Action.RequestBlock(voters.get(chosen), network.height() + 1));
     }
 

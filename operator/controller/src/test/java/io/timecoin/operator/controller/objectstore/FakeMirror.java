@@ -49,8 +49,8 @@ final class FakeMirror implements LogSource {
 
     /** Adds blocks. Each takes the two oldest payments. */
     FakeMirror grow(String blocks) {
-        for (char block : blocks.toCharArray()) {
-            chain += block;
+        for (int block = 0; block < blocks.length(); block++) {
+            chain += blocks.charAt(block);
             List<Hash> taken = waiting.subList(0, Math.min(2, waiting.size()));
             taken.forEach(txid -> confirmedAt.put(txid, chain.length() - 1));
             taken.clear();
