@@ -90,7 +90,7 @@ class ProcessStepTest {
 
     @Test
     void crashesAreForgottenAfterTenMinutes() {
-        assertThat(next(crashed(5), Duration.ofSeconds(600))).isEqualTo(new ProcessStep.Start(0));
+        assertThat(next(crashed(5), Duration.ofMinutes(10))).isEqualTo(new ProcessStep.Start(0));
     }
 
     @Test
