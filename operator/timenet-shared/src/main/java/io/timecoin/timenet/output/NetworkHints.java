@@ -30,6 +30,7 @@ public record NetworkHints(Optional<String> network, List<String> cluster) {
                     "timenet rollback",
                     "timenet wait",
                     "timenet recover",
+                    "timenet restore",
                     "timenet endorse",
                     "timenet logs",
                     "timenet report",

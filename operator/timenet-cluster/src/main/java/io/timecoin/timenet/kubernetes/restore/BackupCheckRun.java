@@ -104,7 +104,7 @@ record BackupCheckRun(CliContext context, KubernetesClient client, String namesp
 
     private static String cause(List<String> log, ContainerStateTerminated end) {
         if (log.stream().anyMatch(line -> line.contains("Unmatched argument"))) {
-            return "timenet restore needs a node image and an operator of 1.8.0 or newer; for older ones, follow the steps with kubectl in docs/disaster-recovery.md";
+            return "this command needs a node image and an operator of 1.8.0 or newer; for older ones, follow the steps with kubectl in docs/disaster-recovery.md";
         }
         return log.isEmpty() || "OOMKilled".equals(end.getReason())
                 ? "its verification ended with exit code %d (%s)".formatted(end.getExitCode(), end.getReason())
