@@ -112,9 +112,14 @@ public record GateContext(
             return false;
         }
         long checkedLive = signers().stream().filter(network::isLive).count();
-        boolean haveSigned = signers().stream().allMatch(one -> lastSigned(one) > seenAt(one));
+        boolean haveSigned = signers().stream().allMatch(this::hasSigned);
         return network.lacksExternalVoters()
                 || (haveSigned && network.live() - checkedLive >= network.quorum().votes());
+    }
+
+    /** Whether another masternode has seen the running process sign a block. */
+    boolean hasSigned(Masternode masternode) {
+        return lastSigned(masternode) > seenAt(masternode);
     }
 
     /** Returns the height up to which blocks came before a masternode's running process. */

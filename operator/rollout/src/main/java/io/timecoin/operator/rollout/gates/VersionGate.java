@@ -89,10 +89,11 @@ final class VersionGate implements Gate {
             return slow(context, masternode, "%s is slow: %s%s".formatted(name, cause(masternode), NEEDS_CPU));
         }
         // A container that neither the operator nor a peer has reached since its start may not be a
-        // masternode. By the final gate, each has passed its wave as one.
+        // masternode. By the final gate, each has passed its wave as one, and one that has signed has just crashed.
         Duration silent = Duration.between(instance.startedAt(), context.now());
         boolean foreign =
                 !context.isFinalGate()
+                        && !context.hasSigned(masternode)
                         && silent.compareTo(FIRST_RESPONSE_TIMEOUT) >= 0
                         && !context.network().connections().isSeen(name);
         if (foreign && context.network().has(other -> other.health().isSlow())) {

@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Revision;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -165,6 +166,7 @@ class VersionGateTest extends GateFixture {
 
     @Test
     void suspectsAWrongImageAfterAMinuteWithoutAnswerOrPeers() {
+        hasSignedNothing();
         change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
 
@@ -174,6 +176,20 @@ class VersionGateTest extends GateFixture {
 
         assertFails(
                 "version: gold-0 does not answer, and no masternode is connected with it; it has run time-node:1.0.0 for 61.0s; is that the image of a masternode?");
+    }
+
+    @Test
+    void doesNotSuspectTheImageOfAProcessThatHasSigned() {
+        change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
+        change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(181))));
+        List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
+
+        assertFails("version: gold-0 does not answer, and no masternode is connected with it");
+        assertThat(evaluate().isNotAMasternode()).isFalse();
+    }
+
+    private void hasSignedNothing() {
+        demands = GateDemands.none(Map.of("gold-0", height()));
     }
 
     @Test
@@ -199,6 +215,7 @@ class VersionGateTest extends GateFixture {
 
     @Test
     void doesNotSuspectTheImageWhileOtherNodesAreSlow() {
+        hasSignedNothing();
         change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
