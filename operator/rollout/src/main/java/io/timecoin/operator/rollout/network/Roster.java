@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param joining masternodes that are in the spec but not registered yet
  * @param leaving masternodes that are registered but no longer in the spec
  * @param gone masternodes that are in neither, but still have resources
+ * @param lost masternodes that are declared lost, and keep their resources while they are registered
  * @param isKnown whether a node reported the registrations; otherwise they are derived from the stored status
  */
 public record Roster(
@@ -29,6 +30,7 @@ public record Roster(
         List<Masternode> joining,
         List<Masternode> leaving,
         List<Masternode> gone,
+        List<Masternode> lost,
         boolean isKnown) {
     public Roster {
         registered = List.copyOf(registered);
@@ -36,6 +38,7 @@ public record Roster(
         joining = List.copyOf(joining);
         leaving = List.copyOf(leaving);
         gone = List.copyOf(gone);
+        lost = List.copyOf(lost);
     }
 
     /** Groups the observed masternodes. */
@@ -68,6 +71,7 @@ public record Roster(
                 matching(all, isWanted.and(counts.negate()).and(mayCount.or(follows.negate()))),
                 isFixed ? List.of() : matching(all, counts.and(isWanted.negate())),
                 matching(all, isThere.and(isKept.negate())),
+                matching(all, isThere.and(isLost).and(isMember)),
                 !members.isEmpty());
     }
 
@@ -85,7 +89,7 @@ public record Roster(
                                 joining.stream().filter(joins.negate().and(one -> one.assigned().isPresent())))
                         .distinct()
                         .toList();
-        return new Roster(registered, fullNodes, matching(joining, joins), registered, gone, isKnown);
+        return new Roster(registered, fullNodes, matching(joining, joins), registered, gone, lost, isKnown);
     }
 
     /** Whether a pool of the spec has this masternode. */
@@ -93,7 +97,7 @@ public record Roster(
         return wanted(spec).contains(masternode.name());
     }
 
-    /** Returns all masternodes that exist or are in the spec. */
+    /** Returns all masternodes that exist or are in the spec, except the {@link #lost} ones. */
     public List<Masternode> all() {
         return Stream.of(registered, following, joining, gone).flatMap(List::stream).distinct().toList();
     }
@@ -114,6 +118,7 @@ public record Roster(
                 without(joining, changed),
                 without(leaving, changed),
                 leaves ? with(gone, changed) : without(gone, changed),
+                lost,
                 isKnown);
     }
 

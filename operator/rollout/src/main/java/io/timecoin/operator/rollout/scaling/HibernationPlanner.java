@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.scaling;
 
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
@@ -64,7 +65,10 @@ public final class HibernationPlanner {
     }
 
     private static Optional<Masternode> find(ReconcileContext context, String name) {
-        return context.input().roster().all().stream().filter(one -> one.name().equals(name)).findFirst();
+        Roster roster = context.input().roster();
+        return Stream.concat(roster.all().stream(), roster.lost().stream())
+                .filter(one -> one.name().equals(name))
+                .findFirst();
     }
 
     /** Whether the masternode is a voter that payments or blocks need, that may be live, or that is restarting. */

@@ -26,6 +26,17 @@ class LostVoterReplacementTest {
         assertThat(rollout.network.missedSlots()).isZero();
     }
 
+    @Test
+    void aVoterThatIsAsleepIsNotWokenByItsLoss() {
+        ObservedRollout rollout = start("10m", _ -> {});
+        rollout.scenario.edit(tree -> tree.putArray("hibernate").add(LOST));
+        rollout.until(() -> rollout.scenario.status().hibernated().contains(LOST));
+
+        lose(rollout, LOST, SUCCESSOR).until(() -> rollout.network.isMember(SUCCESSOR));
+
+        assertThat(rollout.scenario.status().hibernated()).containsExactly(LOST);
+    }
+
     /** With none changed, one edit has both the loss and the new image. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
