@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.ConfirmedTransaction;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
@@ -258,12 +259,19 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     private Optional<UtxoState.Confirmed> confirmedAt(TransactionLocation location) {
-        return block(location.height())
-                .map(block ->
+        return transaction(location)
+                .map(found ->
                         new UtxoState.Confirmed(
-                                block.transactions().get(location.index()).txid(),
-                                block.height(),
-                                block.header().timestamp()));
+                                found.transaction().txid(), found.block().height(), found.block().timestamp()));
+    }
+
+    /** Returns empty if the block has been pruned. */
+    public Optional<ConfirmedTransaction> transaction(TransactionLocation location) {
+        return rows.get(
+                Column.BLOCKS,
+                StoreCodec.key(location.height()),
+                () -> "block " + location.height(),
+                image -> Bincode.decodeTransactionOfBlock(image, location.index()));
     }
 
     Optional<Block> block(long height) {

@@ -77,6 +77,7 @@ class NodeParsersTest extends ParsersContract {
     public List<Parser> parsers() {
         return List.of(
                 binary("block", Bincode::decodeBlock),
+                binary("third transaction of a block", image -> Bincode.decodeTransactionOfBlock(image, 2)),
                 binary("header", Bincode::decodeHeader),
                 binary("transaction", Bincode::decodeTransaction),
                 binary("output", Bincode::decodeUtxo),

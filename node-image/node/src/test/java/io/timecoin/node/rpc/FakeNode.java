@@ -12,6 +12,7 @@ import io.timecoin.node.certificate.recovery.Statement;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.ConfirmedTransaction;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -41,6 +42,7 @@ import io.timecoin.node.rpc.methods.NodeUnavailableException;
 import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -217,6 +219,13 @@ public final class FakeNode implements NodeQuery {
                 new Evidence.TwoVotes(vote, vote),
                 new Evidence.TwoProposals(FREE.publicKey(), 7, 0, block, block),
                 new Evidence.TwoApprovals(FREE.publicKey(), FakeMoney.COIN, spend, spend));
+    }
+
+    @Override
+    public Optional<ConfirmedTransaction> transaction(TransactionLocation location) {
+        return block(location.height())
+                .map(CertifiedBlock::block)
+                .map(block -> new ConfirmedTransaction(block.transactions().get(location.index()), block.header()));
     }
 
     @Override

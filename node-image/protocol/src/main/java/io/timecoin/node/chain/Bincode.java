@@ -88,6 +88,23 @@ public final class Bincode {
                 .list(block.masternodeRewards(), reward -> out.text(reward.address()).u64(reward.amount()));
     }
 
+    /**
+     * Decodes one transaction of a block, and skips those before it: a full block has thousands.
+     *
+     * @throws BincodeException if the block has no such position, or is malformed up to it
+     */
+    public static ConfirmedTransaction decodeTransactionOfBlock(Bytes image, int index) {
+        BincodeReader in = new BincodeReader(image);
+        BlockHeader header = readHeader(in);
+        if (index < 0 || index >= in.count(MIN_TRANSACTION_BYTES)) {
+            throw in.malformed("the block has no transaction " + index);
+        }
+        for (int i = 0; i < index; i++) {
+            skipTransaction(in);
+        }
+        return new ConfirmedTransaction(readTransaction(in), header);
+    }
+
     public static Block decodeBlock(Bytes image) {
         BincodeReader in = new BincodeReader(image);
         Block block =
@@ -144,6 +161,19 @@ public final class Bincode {
                 in.list(MIN_OUTPUT_BYTES, () -> new TxOutput(in.u64(), in.bytes())),
                 in.u32(),
                 in.u64());
+    }
+
+    private static void skipTransaction(BincodeReader in) {
+        in.skip(Integer.BYTES);
+        for (int inputs = in.count(MIN_INPUT_BYTES); inputs > 0; inputs--) {
+            in.skip(OUT_POINT_BYTES);
+            in.skip(in.count(1) + Integer.BYTES);
+        }
+        for (int outputs = in.count(MIN_OUTPUT_BYTES); outputs > 0; outputs--) {
+            in.skip(Long.BYTES);
+            in.skip(in.count(1));
+        }
+        in.skip(Integer.BYTES + Long.BYTES);
     }
 
     private static BincodeWriter write(BincodeWriter out, BlockHeader header) {

@@ -116,7 +116,12 @@ public final class BincodeReader {
         return new BincodeException("at byte " + position + ": " + problem);
     }
 
-    private int count(int leastBytes) {
+    void skip(int length) {
+        take(length);
+    }
+
+    /** Reads the length of a list whose elements take at least this many bytes each. */
+    int count(int leastBytes) {
         long count = u64();
         if (Long.compareUnsigned(count, remaining() / leastBytes) > 0) {
             throw malformed(Long.toUnsignedString(count) + " elements do not fit into the remaining bytes");

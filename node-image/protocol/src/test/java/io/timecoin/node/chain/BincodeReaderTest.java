@@ -33,6 +33,19 @@ class BincodeReaderTest {
         assertThatExceptionOfType(BincodeException.class).isThrownBy(() -> Bincode.decodeBlock(cut));
     }
 
+    @Property
+    void oneTransactionIsReadAsInTheWholeBlock(@ForAll("images") Bytes image) {
+        Block block = Bincode.decodeBlock(image);
+        int count = block.transactions().size();
+
+        for (int index = 0; index < count; index++) {
+            assertThat(Bincode.decodeTransactionOfBlock(image, index))
+                    .isEqualTo(new ConfirmedTransaction(block.transactions().get(index), block.header()));
+        }
+        assertThatExceptionOfType(BincodeException.class)
+                .isThrownBy(() -> Bincode.decodeTransactionOfBlock(image, count));
+    }
+
     /** U+FFFD replaces invalid UTF-8, but is also a valid character itself. */
     @Test
     void aTextIsUtf8() {

@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.ConfirmedTransaction;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -30,6 +31,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.store.query.LedgerIndex;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +89,11 @@ record NodeQueries(
     @Override
     public List<Evidence> evidence() {
         return store.evidence();
+    }
+
+    @Override
+    public Optional<ConfirmedTransaction> transaction(TransactionLocation location) {
+        return store.ledger().transaction(location);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.ConfirmedTransaction;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -22,6 +23,7 @@ import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.query.LedgerIndex;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +53,9 @@ public interface NodeQuery {
 
     /** Reads the stored evidence of double-signing. */
     List<Evidence> evidence() throws InterruptedException;
+
+    /** Returns the transaction at a location that the {@link #ledger} has named; empty if its block is pruned. */
+    Optional<ConfirmedTransaction> transaction(TransactionLocation location);
 
     /** Returns a committed block; empty if it is above the head or not stored. */
     Optional<CertifiedBlock> block(long height) throws InterruptedException;

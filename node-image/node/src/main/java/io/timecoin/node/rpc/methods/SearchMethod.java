@@ -47,8 +47,7 @@ record SearchMethod(NodeQuery node) {
         List<Hash> txids = new ArrayList<>();
         node.finality(finality -> finality.contents().pending()).forEach(pending -> txids.add(pending.txid()));
         for (TransactionLocation location : node.ledger().locations(prefix, MAX_MATCHES)) {
-            node.block(location.height())
-                    .ifPresent(found -> txids.add(found.block().transactions().get(location.index()).txid()));
+            node.transaction(location).ifPresent(found -> txids.add(found.transaction().txid()));
         }
         return txids.stream().filter(prefix::matches).distinct().limit(MAX_MATCHES).toList();
     }

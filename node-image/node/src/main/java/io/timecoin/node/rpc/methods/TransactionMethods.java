@@ -5,8 +5,8 @@ import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.ConfirmedTransaction;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.MempoolView;
@@ -37,14 +37,14 @@ record TransactionMethods(NodeQuery node) {
         if (found.isEmpty()) {
             throw PrunedHistory.of(node).notFound("No information available about transaction");
         }
-        TransactionLocation location = found.get();
-        Block block = blockAt(location.height());
+        ConfirmedTransaction confirmed = at(found.get());
+        BlockHeader block = confirmed.block();
         long head = node.status().chain().height();
-        return LedgerJson.transaction(block.transactions().get(location.index()))
+        return LedgerJson.transaction(confirmed.transaction())
                 .put("state", "confirmed")
                 .put("blockhash", block.hash().toHex())
                 .put("blockheight", block.height())
-                .put("blocktime", block.header().timestamp())
+                .put("blocktime", block.timestamp())
                 .put("confirmations", Math.max(1, head - block.height() + 1));
     }
 
@@ -83,14 +83,14 @@ record TransactionMethods(NodeQuery node) {
         return payment.spends().stream().anyMatch(coin -> node.ledger().spent(coin).isPresent());
     }
 
-    private Block blockAt(long height) throws CallException, InterruptedException {
-        Optional<CertifiedBlock> block = node.block(height);
-        if (block.isEmpty()) {
+    private ConfirmedTransaction at(TransactionLocation location) throws CallException, InterruptedException {
+        Optional<ConfirmedTransaction> found = node.transaction(location);
+        if (found.isEmpty()) {
             throw PrunedHistory.of(node)
                     .pruned(
                             "The transaction is in block %d, which this node has pruned: use an unpruned node"
-                                    .formatted(height));
+                                    .formatted(location.height()));
         }
-        return block.get().block();
+        return found.get();
     }
 }
