@@ -45,7 +45,9 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
     private static final String MISSED = "time_node_slots_missed_total";
     private static final String FINALIZED = "time_node_transactions_total{fate=\"finalized\"}";
     private static final LoadPlan STEADY = new LoadPlan(100, 20, DOUBLE_SPENDS, GRACE);
-    private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE);
+
+    /** Single payments, which wait for no answer. */
+    private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE, 1);
 
     /** Runs the round; with {@code rests}, waits a minute at the end and measures memory again. */
     void run(boolean rests) throws IOException, InterruptedException, RpcException, WalletException {

@@ -9,8 +9,9 @@ import java.time.Duration;
  * @param seconds the duration
  * @param doubleSpends how many payments per thousand are conflicting pairs, sent to two nodes
  * @param grace the time for all payments to be final and in a block, beyond one block interval after the last
+ * @param batch how many payments go to a node in one message
  */
-public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) {
+public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace, int batch) {
     /** Coins per unit of rate: each coin idles this many seconds between spends, which keeps chains short. */
     private static final int COINS_PER_RATE = 3;
 
@@ -33,14 +34,19 @@ public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) 
     /** Half of what a node always lets its clients have in flight. */
     private static final int MAX_BATCH = 32;
 
+    /** Creates a plan whose batches suit its rate. */
+    public LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) {
+        this(
+                rate,
+                seconds,
+                doubleSpends,
+                grace,
+                rate <= MAX_SINGLE_RATE ? 1 : Math.min(MAX_BATCH, rate / BATCHES_PER_SECOND));
+    }
+
     /** Returns the total number of payments. */
     public int spends() {
         return Math.multiplyExact(rate, seconds);
-    }
-
-    /** Returns how many payments go to a node in one message. */
-    int batch() {
-        return rate <= MAX_SINGLE_RATE ? 1 : Math.min(MAX_BATCH, rate / BATCHES_PER_SECOND);
     }
 
     /** Returns how long after the last payment all must be final and in a block. */

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -26,8 +27,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -52,8 +55,8 @@ public final class LoadRun implements AutoCloseable {
     /** Each coin's initial value in units of 10^-8 TIME; the fees of a hundred spends leave most of it. */
     private static final long COIN = 1_000_000_000;
 
-    /** The longest wait for a spendable coin after a payment is due; the payment is then skipped. */
-    private static final long COIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The longest wait for a spendable coin and a node after a payment is due; the payment is then skipped. */
+    private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A longer run reads the blocks while it pays, and forgets the older payments in them. These take about 25 MB. */
     private static final int REMEMBERED_COINS = 50_000;
@@ -69,6 +72,7 @@ public final class LoadRun implements AutoCloseable {
     private final SentSpends spends;
     private final SpendCounts counts = new SpendCounts();
     private final LinkedBlockingQueue<LoadCoin> ready = new LinkedBlockingQueue<>();
+    private final Semaphore answered = new Semaphore(0);
     private List<OwnedKey> owners = List.of();
     private Hash chainId = Hash.ZERO;
     private NetworkType network = NetworkType.TESTNET;
@@ -171,7 +175,29 @@ public final class LoadRun implements AutoCloseable {
                 nextLook = System.nanoTime() + POLL_NANOS;
                 resendOverdue();
             }
-            submit(takeCoins(end - first, due), first);
+            OptionalInt node = chooseNode(first / plan.batch(), due);
+            if (node.isPresent()) {
+                submit(takeCoins(end - first, due), first, node.getAsInt());
+            } else {
+                IntStream.range(first, end).forEach(_ -> counts.refused("NO_NODE_READY"));
+            }
+        }
+    }
+
+    /**
+     * Single payments stand for many clients, which do not wait for each other. A client with batches waits for a
+     * node's answer before it sends that node more: calls that are only refused would take CPU time from the others.
+     */
+    private OptionalInt chooseNode(int turn, long due) throws InterruptedException {
+        if (plan.batch() == 1) {
+            return OptionalInt.of(connectedFrom(turn));
+        }
+        while (true) {
+            answered.drainPermits();
+            OptionalInt idle = firstFrom(turn, NodeLink::isIdle);
+            if (idle.isPresent() || !answered.tryAcquire(due + LATE_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                return idle;
+            }
         }
     }
 
@@ -179,7 +205,7 @@ public final class LoadRun implements AutoCloseable {
     private List<LoadCoin> takeCoins(int count, long due) throws InterruptedException {
         List<LoadCoin> coins = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            LoadCoin coin = ready.poll(due + COIN_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
+            LoadCoin coin = ready.poll(due + LATE_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (coin != null) {
                 coins.add(coin);
             } else {
@@ -190,8 +216,7 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /** Sends one node the payments from this number on, and the next node their conflicting transactions. */
-    private void submit(List<LoadCoin> coins, int first) {
-        int node = connectedFrom(first / plan.batch());
+    private void submit(List<LoadCoin> coins, int first, int node) {
         int other = (node + 1) % nodes.size();
         List<SentSpend> payments = new ArrayList<>();
         List<SentSpend> conflicts = new ArrayList<>();
@@ -216,11 +241,14 @@ public final class LoadRun implements AutoCloseable {
 
     /** Returns the first connected node from this turn on, so that a restarting node does not stall the test. */
     private int connectedFrom(int turn) {
+        return firstFrom(turn, NodeLink::isConnected).orElse(turn % links.size());
+    }
+
+    private OptionalInt firstFrom(int turn, Predicate<NodeLink> isSuitable) {
         return IntStream.range(turn, turn + links.size())
                 .map(next -> next % links.size())
-                .filter(node -> links.get(node).isConnected())
-                .findFirst()
-                .orElse(turn % links.size());
+                .filter(node -> isSuitable.test(links.get(node)))
+                .findFirst();
     }
 
     /** Whether this payment is a double spend; these are spread evenly over the run. */
@@ -250,6 +278,7 @@ public final class LoadRun implements AutoCloseable {
     }
 
     private void onResponse(SentSpend sent, NodeLink link, @Nullable Throwable failure) {
+        answered.release();
         spends.restartTimer(sent.txid(), System.nanoTime());
         if (failure == null) {
             spends.accept(sent.txid());
@@ -304,7 +333,7 @@ public final class LoadRun implements AutoCloseable {
         for (List<SentSpend> batch : overdue.stream().gather(Gatherers.windowFixed(plan.batch())).toList()) {
             NodeLink link = links.get(connectedFrom(batch.getFirst().node() + ++turn));
             send(batch, link);
-            link.pollFinality(batch.stream().map(SentSpend::txid).toList());
+            link.pollFinality(batch.stream().map(SentSpend::txid).filter(spends::isAccepted).toList());
         }
     }
 

@@ -11,6 +11,7 @@ import io.timecoin.node.crypto.Hash;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
 final class NodeLink implements AutoCloseable {
     private final Supplier<NodeAccess> node;
     private final Consumer<Hash> finality;
+    private final AtomicInteger unanswered = new AtomicInteger();
     private Optional<RpcSocket> socket = Optional.empty();
     private int lostConnections;
 
@@ -45,7 +47,15 @@ final class NodeLink implements AutoCloseable {
 
     /** Sends transactions in one message, and returns an answer for each; none while disconnected. */
     List<CompletableFuture<Hash>> send(List<SentSpend> batch) {
-        return call(batch.stream().map(sent -> Calls.send(sent.transaction())).toList());
+        List<CompletableFuture<Hash>> answers =
+                call(batch.stream().map(sent -> Calls.send(sent.transaction())).toList());
+        unanswered.addAndGet(answers.size());
+        return answers.stream().map(answer -> answer.whenComplete((_, _) -> unanswered.decrementAndGet())).toList();
+    }
+
+    /** Whether it is connected, and has answered every payment. */
+    boolean isIdle() {
+        return isConnected() && unanswered.get() == 0;
     }
 
     /**

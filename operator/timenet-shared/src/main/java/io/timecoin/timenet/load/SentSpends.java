@@ -63,6 +63,10 @@ final class SentSpends {
         }
     }
 
+    synchronized boolean isAccepted(Hash txid) {
+        return accepted.contains(txid);
+    }
+
     /** Keeps only the counts of the oldest payments that blocks have decided, beyond this many coins. */
     synchronized void retireBeyond(int coins) {
         ledger.forgetSpentBeyond(coins, pending::containsKey)
