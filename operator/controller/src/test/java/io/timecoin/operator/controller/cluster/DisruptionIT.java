@@ -30,7 +30,15 @@ class DisruptionIT {
             awaitHealthy(cluster, 4);
             assertThat(pod(cluster, "testnet-gold-0-0").getMetadata().getUid())
                     .isNotEqualTo(first.getMetadata().getUid());
+            String evicted = pod(cluster, "testnet-silver-0-0").getMetadata().getUid();
             assertThat(evict(cluster, "testnet-silver-0-0")).isTrue();
+            // The budget may still count the old Pod.
+            cluster.awaitTrue(
+                    "replaced",
+                    () ->
+                            cluster.find(Pod.class, "testnet-silver-0-0")
+                                    .filter(pod -> !pod.getMetadata().getUid().equals(evicted))
+                                    .isPresent());
             awaitHealthy(cluster, 4);
             cluster.awaitCondition("Degraded", "AsExpected");
 
