@@ -52,6 +52,14 @@ func payAndWait(ctx context.Context, validator int, image []byte) error {
 	return err
 }
 
+// countUnconfirmed returns the number of payments in a validator's mempool.
+func countUnconfirmed(ctx context.Context, validator int) (int, error) {
+	result, err := call[struct {
+		Total int `json:",string"`
+	}](ctx, validator, "num_unconfirmed_txs", map[string]any{})
+	return result.Total, err
+}
+
 // readCounts returns what a validator's ledger has done so far.
 func readCounts(ctx context.Context, validator int) (counts, error) {
 	var done counts

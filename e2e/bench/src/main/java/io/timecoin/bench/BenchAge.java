@@ -5,6 +5,7 @@ import io.timecoin.bench.age.AgeReport;
 import io.timecoin.bench.age.AgeStep;
 import io.timecoin.bench.age.AgedChain;
 import io.timecoin.bench.harness.BenchSandbox;
+import io.timecoin.bench.harness.ForgedPace;
 import io.timecoin.bench.metrics.Cost;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Format;
@@ -31,12 +32,16 @@ final class BenchAge extends Benchmark {
     /** The shorter chain then has a page of blocks in the explorer. */
     private static final int MIN_BLOCKS = 200;
 
+    /** With extra blocks, the shorter chain then has a reward coin for each payment. */
+    private static final int MIN_EXTRA_BLOCKS = 1_200;
+
     /** Takes a few gigabytes of disk with its copies, and most of an hour. */
     private static final int MAX_BLOCKS = 1_000_000;
 
     @Option(
             names = "--blocks",
-            description = "Blocks of the longer chain, each with four reward coins. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Blocks of the longer chain. Each scheduled one has four reward coins. Default: ${DEFAULT-VALUE}.")
     private int blocks = 100_000;
 
     @Option(
@@ -45,6 +50,12 @@ final class BenchAge extends Benchmark {
             paramLabel = "STEP",
             description = "Any of ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<AgeStep> steps = EnumSet.allOf(AgeStep.class);
+
+    @Option(
+            names = "--extra",
+            description =
+                    "Forge slots of ten minutes that are full of extra blocks, which pay no rewards, instead of slots of 2 s.")
+    private boolean extra;
 
     private final Map<AgeMeasure, Cost> small = new EnumMap<>(AgeMeasure.class);
     private final Map<AgeMeasure, Cost> large = new EnumMap<>(AgeMeasure.class);
@@ -55,12 +66,17 @@ final class BenchAge extends Benchmark {
 
     @Override
     void measure(BenchSandbox sandbox) throws Exception {
-        if (blocks < MIN_BLOCKS || blocks > MAX_BLOCKS) {
-            throw CommandException.badInput("--blocks must be from %d to %d".formatted(MIN_BLOCKS, MAX_BLOCKS));
+        int least = extra ? MIN_EXTRA_BLOCKS : MIN_BLOCKS;
+        if (blocks < least || blocks > MAX_BLOCKS) {
+            throw CommandException.badInput("--blocks must be from %d to %d".formatted(least, MAX_BLOCKS));
         }
         Image image = sandbox.image(IMAGE);
-        new AgedChain(sandbox, image, blocks / FRACTION, steps, small).measure();
-        new AgedChain(sandbox, image, blocks, steps, large).measure();
+        new AgedChain(sandbox, image, blocks / FRACTION, pace(), steps, small).measure();
+        new AgedChain(sandbox, image, blocks, pace(), steps, large).measure();
+    }
+
+    private ForgedPace pace() {
+        return extra ? ForgedPace.EXTRA : ForgedPace.SCHEDULED;
     }
 
     @Override
@@ -72,7 +88,7 @@ final class BenchAge extends Benchmark {
     void print(Format format) {
         AgeReport report = AgeReport.of(blocks / FRACTION, small, blocks, large);
         switch (format) {
-            case TEXT -> report.lines().forEach(context.terminal()::print);
+            case TEXT -> report.lines(pace()).forEach(context.terminal()::print);
             case JSON -> context.terminal().print(StateFiles.toJson(report));
         }
     }

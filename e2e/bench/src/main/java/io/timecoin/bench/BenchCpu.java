@@ -35,13 +35,21 @@ import picocli.CommandLine.Option;
 @Command(
         name = "cpu",
         description =
-                "Measures the CPU time of a payment on nodes with different code or settings, side by side in one network. A round takes about three minutes.")
+                "Measures the CPU time of a start and of a payment, and idle memory, on nodes with different code or settings, side by side in one network. A round takes about three minutes.")
 final class BenchCpu extends Benchmark {
     /** The payments of one window. The second is the one that {@link PaymentRound} times. */
     private static final int PAYMENTS = 30_000;
 
     /** By the last window, the C2 compiler has finished. */
     private static final int WINDOWS = 4;
+
+    /** Lone payments a second: each costs all its own messages and synced writes. */
+    private static final int STEADY_RATE = 100;
+
+    private static final int STEADY_SECONDS = 15;
+
+    /** The JVM returns free native memory once in this period. */
+    private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(2);
     private static final Duration RULES_TIMEOUT = Duration.ofMinutes(2);
@@ -101,12 +109,26 @@ final class BenchCpu extends Benchmark {
         List<Duration> started = ProcessStats.cpuTimes(network.processes());
         add(variants, reference, "CPU until all are connected", "s", started.stream().map(Samples::seconds).toList());
         finalizeVersions(network);
+        add(variants, reference, "idle CPU", "%", ProcessStats.cpuPercent(network.processes(), IDLE_TIME));
+        List<Double> idle = new ArrayList<>();
+        for (ProcessHandle node : network.processes()) {
+            ProcessStats.residentMegabytes(node).ifPresent(idle::add);
+        }
+        if (idle.size() == variants.size()) {
+            add(variants, reference, "idle resident memory", "MB", idle);
+        }
         // Batches in flight exceed each goal.
-        try (SignedLoad load = SignedLoad.sign(network.funds(), WINDOWS * PAYMENTS + 2_000)) {
+        try (SignedLoad load =
+                SignedLoad.sign(network.funds(), WINDOWS * PAYMENTS + STEADY_RATE * STEADY_SECONDS + 2_000)) {
             load.connect(network.funds());
             for (int sent = 0; sent < WINDOWS * PAYMENTS; sent += PAYMENTS) {
-                add(variants, reference, "CPU for a payment after " + sent, "µs", microsPerPayment(network, load));
+                List<Double> micros = microsPerPayment(network, load, () -> load.saturateEvenly(PAYMENTS));
+                add(variants, reference, "CPU for a payment after " + sent, "µs", micros);
             }
+            List<Double> micros =
+                    microsPerPayment(
+                            network, load, () -> load.offer(STEADY_RATE, Duration.ofSeconds(STEADY_SECONDS), 1));
+            add(variants, reference, "CPU for a payment at 100 a second", "µs", micros);
         }
         for (int i = 0; i < variants.size(); i++) {
             BenchMetric memory = metric(variants.get(i), "peak resident memory", "MB");
@@ -132,11 +154,15 @@ final class BenchCpu extends Benchmark {
         }
     }
 
-    private static List<Double> microsPerPayment(UnsupervisedNetwork network, SignedLoad load)
-            throws InterruptedException {
+    private interface Sending {
+        void run() throws InterruptedException, RpcException;
+    }
+
+    private static List<Double> microsPerPayment(UnsupervisedNetwork network, SignedLoad load, Sending sending)
+            throws InterruptedException, RpcException {
         int accepted = load.accepted().size();
         List<Duration> before = ProcessStats.cpuTimes(network.processes());
-        load.saturateEvenly(PAYMENTS);
+        sending.run();
         List<Duration> after = ProcessStats.cpuTimes(network.processes());
         int payments = load.accepted().size() - accepted;
         return IntStream.range(0, after.size())

@@ -1,7 +1,6 @@
 package io.timecoin.bench;
 
 import io.timecoin.bench.harness.BenchSandbox;
-import io.timecoin.bench.metrics.PaymentBenchMetrics;
 import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
@@ -35,7 +34,8 @@ final class BenchMoney extends Benchmark {
             description =
                     "Run this program after each round, which measures another network on this"
                             + " machine, and print ratios. Its last line is JSON with"
-                            + " committedPerSecond and latencyMillis.median, and optionally the list peakMegabytes.")
+                            + " committedPerSecond and latencyMillis.median, and optionally"
+                            + " loadedLatencyMillis.median, at 80 %% of its peak, and the list peakMegabytes.")
     private Optional<Path> beside = Optional.empty();
 
     @Option(
@@ -51,8 +51,8 @@ final class BenchMoney extends Benchmark {
     @Option(
             names = "--rotate",
             description =
-                    "Measure the defaults, the busy settings and the program of --beside in each round, in"
-                            + " rotating order. Needs at least "
+                    "Measure the defaults, the busy settings, the program of --beside and the defaults of"
+                            + " --baseline, if given, in each round, in rotating order. Needs at least "
                             + RotatingComparison.MIN_ROUNDS
                             + " rounds.")
     private boolean rotate;
@@ -75,13 +75,16 @@ final class BenchMoney extends Benchmark {
                             .formatted(RotatingComparison.MIN_ROUNDS));
         }
 
-        if (baseline.isPresent() && (rotate || rounds == 0)) {
-            throw CommandException.badInput("--baseline needs rounds, and cannot be combined with --rotate");
+        if (baseline.isPresent() && rounds == 0) {
+            throw CommandException.badInput("--baseline needs rounds: --rounds must be 1 or more");
         }
         if (baseline.filter(checkout -> !Files.isExecutable(checkout.resolve("timenet"))).isPresent()) {
             throw CommandException.badInput("--baseline: %s is no checkout of this project".formatted(baseline.get()));
         }
         Optional<ComparisonRound> peer = beside.map(program -> new ComparisonRound(program, samples));
+        Optional<RotatingComparison.Payments> other =
+                baseline.map(checkout ->
+                        (manifest, into) -> new PaymentRound(sandbox.ofCheckout(checkout), into, manifest).run(false));
         Image image = sandbox.image(IMAGE);
         for (int i = 1; i <= rounds; i++) {
             announce(i, rounds);
@@ -89,9 +92,9 @@ final class BenchMoney extends Benchmark {
             RotatingComparison.Payments payments =
                     (manifest, into) -> new PaymentRound(sandbox, into, manifest).run(isLast);
             if (rotate) {
-                new RotatingComparison(payments, beside.orElseThrow(), samples).run(i);
+                new RotatingComparison(payments, beside.orElseThrow(), other, samples).run(i);
             } else {
-                measureWithBaseline(sandbox, payments, i % 2 == 0);
+                measureWithBaseline(payments, other, i % 2 == 0);
                 if (peer.isPresent()) {
                     peer.get().run();
                 }
@@ -104,25 +107,22 @@ final class BenchMoney extends Benchmark {
     }
 
     /** This checkout's load generator measures both networks. */
-    private void measureWithBaseline(BenchSandbox sandbox, RotatingComparison.Payments own, boolean isBaselineFirst)
+    private void measureWithBaseline(
+            RotatingComparison.Payments own, Optional<RotatingComparison.Payments> other, boolean isOtherFirst)
             throws Exception {
         String manifest = busy ? BenchSandbox.BUSY : BenchSandbox.DEFAULT;
-        if (baseline.isEmpty()) {
+        if (other.isEmpty()) {
             own.measure(manifest, samples);
             return;
         }
-        Samples other = new Samples();
-        PaymentRound ofBaseline = new PaymentRound(sandbox.ofCheckout(baseline.get()), other, manifest);
-        if (isBaselineFirst) {
-            ofBaseline.run(false);
+        Samples ofOther = new Samples();
+        if (isOtherFirst) {
+            other.get().measure(manifest, ofOther);
             own.measure(manifest, samples);
         } else {
             own.measure(manifest, samples);
-            ofBaseline.run(false);
+            other.get().measure(manifest, ofOther);
         }
-        double rate = other.last(PaymentBenchMetrics.SUSTAINED);
-        samples.add(PaymentBenchMetrics.CHECKOUT_RATE, rate);
-        samples.add(PaymentBenchMetrics.CHECKOUT_RATE_RATIO, samples.last(PaymentBenchMetrics.SUSTAINED) / rate);
-        samples.add(PaymentBenchMetrics.CHECKOUT_FINALITY, other.last(PaymentBenchMetrics.FINALITY_MEDIAN));
+        new CheckoutComparison(ofOther).addTo(samples);
     }
 }

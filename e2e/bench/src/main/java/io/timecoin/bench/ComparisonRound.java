@@ -16,7 +16,8 @@ import java.util.List;
  * Benchmarks another network after a round of this one, and compares the two.
  *
  * @param program runs the other network and prints JSON with {@code committedPerSecond} and {@code
- *     latencyMillis.median} as its last line
+ *     latencyMillis.median} as its last line, and optionally {@code loadedLatencyMillis.median} and {@code
+ *     peakMegabytes}
  */
 record ComparisonRound(Path program, Samples samples) {
     ComparisonRound {
@@ -49,6 +50,14 @@ record ComparisonRound(Path program, Samples samples) {
                 .forEach(peak -> samples.add(PaymentBenchMetrics.BASELINE_MEMORY, peak.asDouble()));
         samples.add(PaymentBenchMetrics.BASELINE_LATENCY, latency);
         samples.add(PaymentBenchMetrics.LATENCY_RATIO, samples.last(PaymentBenchMetrics.FINALITY_MEDIAN) / latency);
+        samples.add(PaymentBenchMetrics.WARM_RATIO, samples.last(PaymentBenchMetrics.WARM) / rate);
+        if (figures.has("loadedLatencyMillis")) {
+            double loaded = readNumber(figures, "/loadedLatencyMillis/median", line);
+            samples.add(PaymentBenchMetrics.BASELINE_LOADED_LATENCY, loaded);
+            samples.add(
+                    PaymentBenchMetrics.LOADED_LATENCY_RATIO,
+                    samples.last(PaymentBenchMetrics.LOADED_FINALITY) / loaded);
+        }
     }
 
     private JsonNode parse(String line) {

@@ -110,7 +110,7 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
         NodeLogTimings before = NodeLogTimings.read(logs);
         Thread.sleep(wait);
 
-        SignedLoad.Overload answers = load.offer(RATE, BEFORE_SLOT.plus(AFTER_SLOT), 1);
+        SignedLoad.Answers answers = load.offer(RATE, BEFORE_SLOT.plus(AFTER_SLOT), 1);
         samples.add(MEDIAN, Samples.percentile(answers.finalMillis(), 50));
         samples.add(P99, Samples.percentile(answers.finalMillis(), 99));
         samples.add(MAXIMUM, Samples.percentile(answers.finalMillis(), 100));

@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Starts a network, runs peak, steady, excessive and burst load against it, and stops it. */
+/** Starts a network, runs peak, excessive, steady and burst load against it, then the peak load again, and stops it. */
 record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
     private static final Duration GRACE = Duration.ofMinutes(2);
 
@@ -40,6 +40,14 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
     private static final int OVERLOAD = 25_000;
 
     private static final Duration OVERLOAD_TIME = Duration.ofSeconds(10);
+
+    /** The share of the warm peak at which finality is timed under load. */
+    private static final double LOADED_SHARE = 0.8;
+
+    /** Payments for {@link #LOADED_TIME}. A network that takes more gets a shorter time. */
+    private static final int LOADED = 25_000;
+
+    private static final Duration LOADED_TIME = Duration.ofSeconds(10);
     private static final Duration IDLE_TIME = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String MISSED = "time_node_slots_missed_total";
@@ -68,6 +76,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
             samples.add(PaymentBenchMetrics.BURST, (double) burst.finalized());
             samples.add(PaymentBenchMetrics.CONNECTIONS_LOST, burst.connectionsLost());
             addPeakMemory(funds.network().nodes(), samples);
+            loadWarm(funds);
             if (rests) {
                 Thread.sleep(IDLE_TIME);
                 samples.addAll(
@@ -102,7 +111,29 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         }
     }
 
-    private double sustain(LocalFunds funds, SignedLoad load) throws IOException, InterruptedException {
+    /** By now each node has handled about 90,000 payments, so an optimizing compiler has finished. */
+    private void loadWarm(LocalFunds funds) throws IOException, InterruptedException, RpcException, WalletException {
+        sandbox.progress("signing payments for the warm nodes");
+        try (SignedLoad load = SignedLoad.sign(funds, SUSTAINED + LOADED)) {
+            load.connect(funds);
+            sandbox.progress("measuring the warm peak, and finality below it");
+            double rate = saturate(funds, load).rate();
+            samples.add(PaymentBenchMetrics.WARM, rate);
+            SignedLoad.Answers answers = load.offer(LOADED_SHARE * rate, LOADED_TIME);
+            samples.add(PaymentBenchMetrics.LOADED_FINALITY, Samples.median(answers.finalMillis()));
+            percent(PaymentBenchMetrics.LOADED_REFUSED, answers.refusedShare());
+        }
+    }
+
+    /**
+     * A stretch of peak load.
+     *
+     * @param rate final payments a second, by the nodes' own counters
+     * @param generator the CPU time of this process
+     */
+    private record Peak(double rate, Duration generator, NodeScrape before, NodeScrape after) {}
+
+    private static Peak saturate(LocalFunds funds, SignedLoad load) throws IOException, InterruptedException {
         NodeScrape before = NodeScrape.read(funds.nodes());
         Duration ownBefore = ProcessStats.cpuTime(ProcessHandle.current());
         long start = System.nanoTime();
@@ -112,7 +143,14 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         NodeScrape after = NodeScrape.read(funds.nodes());
         // Excludes the time spent reading metrics, during which no payments are sent.
         double rate = after.growthSince(before, FINALIZED) / after.nodes().size() / seconds;
-        samples.add(PaymentBenchMetrics.SUSTAINED, rate);
+        return new Peak(rate, own, before, after);
+    }
+
+    private double sustain(LocalFunds funds, SignedLoad load) throws IOException, InterruptedException {
+        Peak peak = saturate(funds, load);
+        NodeScrape before = peak.before();
+        NodeScrape after = peak.after();
+        samples.add(PaymentBenchMetrics.SUSTAINED, peak.rate());
         double checks = after.rateSince(before, "time_node_signature_check_seconds_sum");
         double steps = after.rateSince(before, "time_node_step_seconds_sum");
         percent(PaymentBenchMetrics.CHECKS, checks);
@@ -120,18 +158,17 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         percent(PaymentBenchMetrics.DISK, after.rateSince(before, "time_node_store_write_seconds_sum"));
         percent(PaymentBenchMetrics.PARSING, after.rateSince(before, "time_node_parsing_seconds_total"));
         percent(PaymentBenchMetrics.CPU, after.rateSince(before, "time_node_cpu_seconds_total"));
-        percent(PaymentBenchMetrics.GENERATOR, (double) own.toNanos() / (after.nanos() - before.nanos()));
+        percent(PaymentBenchMetrics.GENERATOR, (double) peak.generator().toNanos() / (after.nanos() - before.nanos()));
         samples.add(PaymentBenchMetrics.MISSED_SLOTS, after.growthSince(before, MISSED));
         samples.addAll(PaymentBenchMetrics.MEMORY, after.residentMegabytes());
-        return rate;
+        return peak.rate();
     }
 
     private void overload(LocalFunds funds, SignedLoad load, double rate)
             throws IOException, InterruptedException, RpcException {
         NodeScrape before = NodeScrape.read(funds.nodes());
-        SignedLoad.Overload answers = load.offer(rate, OVERLOAD_TIME);
-        int refused = answers.busyMillis().size();
-        percent(PaymentBenchMetrics.OVERLOAD_REFUSED, (double) refused / (refused + answers.finalMillis().size()));
+        SignedLoad.Answers answers = load.offer(rate, OVERLOAD_TIME);
+        percent(PaymentBenchMetrics.OVERLOAD_REFUSED, answers.refusedShare());
         samples.add(PaymentBenchMetrics.OVERLOAD_FINAL, Samples.percentile(answers.finalMillis(), 99));
         samples.add(PaymentBenchMetrics.OVERLOAD_BUSY, Samples.percentile(answers.busyMillis(), 99));
         samples.add(

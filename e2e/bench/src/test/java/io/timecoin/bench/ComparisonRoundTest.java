@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,8 @@ class ComparisonRoundTest {
     private ComparisonRound peerThatPrints(String text) throws IOException {
         samples.add(PaymentBenchMetrics.SUSTAINED, 600);
         samples.add(PaymentBenchMetrics.FINALITY_MEDIAN, 7);
+        samples.add(PaymentBenchMetrics.WARM, 1_200);
+        samples.add(PaymentBenchMetrics.LOADED_FINALITY, 90);
         Path program = Files.writeString(folder.resolve("peer"), "#!/bin/sh\necho '" + text + "'\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         return new ComparisonRound(program, samples);
@@ -40,7 +44,55 @@ class ComparisonRoundTest {
         assertThat(samples.results())
                 .filteredOn(figure -> figure.unit().equals(BenchMetric.TIMES))
                 .extracting(figure -> figure.row().get(1))
-                .containsExactly("0.25 ×", "0.01 ×");
+                .containsExactly("0.25 ×", "0.01 ×", "0.50 ×");
+    }
+
+    @Test
+    void finalityUnderLoadIsSetAgainstThePeersIfItReportsThat() throws Exception {
+        peerThatPrints(
+"""
+{"committedPerSecond": 2400, "latencyMillis": {"median": 700}, "loadedLatencyMillis": {"median": 900}}\
+""")
+                .run();
+
+        assertThat(samples.last(PaymentBenchMetrics.LOADED_LATENCY_RATIO)).isEqualTo(0.1);
+    }
+
+    @Test
+    void anotherCheckoutTakesItsTurnWithItsDefaultsAndBothSettingsAreSetAgainstThem() throws Exception {
+        Path program = peerThatPrints("{\"committedPerSecond\": 2400, \"latencyMillis\": {\"median\": 700}}").program();
+        List<String> order = new ArrayList<>();
+        RotatingComparison.Payments own =
+                (manifest, into) -> {
+                    order.add("own");
+                    addRound(
+                            into,
+                            manifest.equals(BenchSandbox.BUSY) ? 900 : 1_200,
+                            manifest.equals(BenchSandbox.BUSY) ? 2_400 : 1_320);
+                };
+        RotatingComparison.Payments other =
+                (manifest, into) -> {
+                    order.add("other " + manifest);
+                    addRound(into, 1_000, 1_200);
+                };
+
+        new RotatingComparison(own, program, Optional.of(other), samples).run(4);
+
+        assertThat(order).containsExactly("other " + BenchSandbox.DEFAULT, "own", "own");
+        assertThat(samples.results())
+                .filteredOn(figure -> figure.title().endsWith("/ other checkout"))
+                .extracting(figure -> String.join(" | ", figure.row().subList(0, 2)))
+                .containsExactly(
+                        "defaults: peak throughput / other checkout | 1.20 ×",
+                        "defaults: warm peak throughput / other checkout | 1.10 ×",
+                        "busy: peak throughput / other checkout | 0.90 ×",
+                        "busy: warm peak throughput / other checkout | 2.00 ×");
+    }
+
+    private static void addRound(Samples into, double peak, double warmPeak) {
+        into.add(PaymentBenchMetrics.SUSTAINED, peak);
+        into.add(PaymentBenchMetrics.WARM, warmPeak);
+        into.add(PaymentBenchMetrics.FINALITY_MEDIAN, 10);
     }
 
     @Test
@@ -65,12 +117,11 @@ class ComparisonRoundTest {
                             isBusy ? "busy " : "defaults ",
                             StandardOpenOption.CREATE,
                             StandardOpenOption.APPEND);
-                    into.add(PaymentBenchMetrics.SUSTAINED, isBusy ? 1_500 : defaultRates.next());
-                    into.add(PaymentBenchMetrics.FINALITY_MEDIAN, 10);
+                    addRound(into, isBusy ? 1_500 : defaultRates.next(), isBusy ? 1_800 : 1_200);
                 };
 
         for (int round = 1; round <= 3; round++) {
-            new RotatingComparison(payments, program, samples).run(round);
+            new RotatingComparison(payments, program, Optional.empty(), samples).run(round);
         }
 
         assertThat(order).hasContent("defaults busy peer busy peer defaults peer defaults busy ");
@@ -80,9 +131,12 @@ class ComparisonRoundTest {
                 .containsExactly(
                         "defaults: peak throughput / baseline | 1.00 × | 0.50 to 2.00",
                         "defaults: median finality / baseline | 0.10 × | 0.10 to 0.10",
+                        "defaults: warm peak throughput / baseline | 1.20 × | 1.20 to 1.20",
                         "busy: peak throughput / baseline | 1.50 × | 1.50 to 1.50",
                         "busy: median finality / baseline | 0.10 × | 0.10 to 0.10",
-                        "peak throughput, busy / defaults | 1.50 × | 0.75 to 3.00");
+                        "busy: warm peak throughput / baseline | 1.80 × | 1.80 to 1.80",
+                        "peak throughput, busy / defaults | 1.50 × | 0.75 to 3.00",
+                        "warm peak throughput, busy / defaults | 1.50 × | 1.50 to 1.50");
     }
 
     @ParameterizedTest

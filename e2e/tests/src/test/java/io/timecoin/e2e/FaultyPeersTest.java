@@ -105,7 +105,7 @@ class FaultyPeersTest {
                     observer.scheduleWithFixedDelay(
                             () -> noteHead(honest.getFirst()), 0, HEAD_POLL.toMillis(), TimeUnit.MILLISECONDS);
             List<FloodingPeer> peers = startFloods(network, folder, faulty);
-            SignedLoad.Overload payments;
+            SignedLoad.Answers payments;
             try {
                 payments = load.offer(PAYMENTS_PER_SECOND, FLOODING, 1);
             } finally {

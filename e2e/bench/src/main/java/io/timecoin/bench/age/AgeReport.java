@@ -2,6 +2,7 @@ package io.timecoin.bench.age;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.timecoin.bench.harness.ForgeChain;
+import io.timecoin.bench.harness.ForgedPace;
 import io.timecoin.bench.metrics.Cost;
 import io.timecoin.cli.Table;
 import java.util.ArrayList;
@@ -70,15 +71,15 @@ public record AgeReport(
     }
 
     /** Returns the report as text. */
-    public List<String> lines() {
+    public List<String> lines(ForgedPace pace) {
         String title =
                 String.format(
                         Locale.ROOT,
                         "%,d → %,d blocks, with %,d → %,d reward coins on one address",
                         smallBlocks,
                         largeBlocks,
-                        ForgeChain.VOTERS * smallBlocks,
-                        ForgeChain.VOTERS * largeBlocks);
+                        pace.rewardCoins(smallBlocks),
+                        pace.rewardCoins(largeBlocks));
         Table table = new Table(HEADER, measures.stream().map(AgeReport::cells).toList());
         return Stream.of(List.of(title), table.lines(), compareSends().stream().toList())
                 .flatMap(List::stream)

@@ -2,6 +2,7 @@ package io.timecoin.bench.age;
 
 import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.bench.harness.ForgeChain;
+import io.timecoin.bench.harness.ForgedPace;
 import io.timecoin.bench.harness.NodeVariant;
 import io.timecoin.bench.harness.Subprocess;
 import io.timecoin.bench.metrics.Cost;
@@ -28,7 +29,12 @@ import java.util.function.Predicate;
  * @param costs receives each measurement as soon as it is taken
  */
 public record AgedChain(
-        BenchSandbox sandbox, Image image, int blocks, Set<AgeStep> steps, Map<AgeMeasure, Cost> costs) {
+        BenchSandbox sandbox,
+        Image image,
+        int blocks,
+        ForgedPace pace,
+        Set<AgeStep> steps,
+        Map<AgeMeasure, Cost> costs) {
     /** The time that a step may take: this much, and {@link #PATIENCE_PER_BLOCK}. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -43,7 +49,7 @@ public record AgedChain(
                 steps.stream().anyMatch(AgeStep::verifiesSignatures)
                         ? ForgeChain.Signatures.ALL
                         : ForgeChain.Signatures.NEWEST;
-        Subprocess.runJava(sandbox.context(), ForgeChain.class, folder(), blocks, signatures);
+        Subprocess.runJava(sandbox.context(), ForgeChain.class, folder(), blocks, signatures, pace);
         // First, because the voters must decide a block for each slot that has passed since the
         // forging.
         if (steps.stream().anyMatch(AgeStep::needsVoters)) {

@@ -6,6 +6,7 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.bench.harness.ForgeChain;
+import io.timecoin.bench.harness.ForgedPace;
 import io.timecoin.bench.harness.UnsupervisedNodes;
 import io.timecoin.bench.metrics.Cost;
 import io.timecoin.bench.metrics.ProcessStats;
@@ -43,8 +44,8 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** A chain whose newest block is younger than this has caught up with the clock: two slots. */
-    private static final Duration CAUGHT_UP = Duration.ofSeconds(4);
+    /** A chain whose newest block is younger than this many slots has caught up with the clock. */
+    private static final int CAUGHT_UP_SLOTS = 2;
 
     private static final String PASSPHRASE = "only for a benchmark";
     private static final JsonMapper JSON = new JsonMapper();
@@ -59,7 +60,7 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
                 voters.add(nodes.start(chain.variant(), ForgeChain.voter(i), i, earlier));
             }
             for (int i = 0; i < ForgeChain.VOTERS; i++) {
-                chain.await(voters.get(i), ports, i, POLL_INTERVAL, ClientCosts::takesPayments);
+                chain.await(voters.get(i), ports, i, POLL_INTERVAL, status -> takesPayments(status, chain.pace()));
             }
             Path cookie = nodes.cookie(ForgeChain.voter(0));
             NodeAccess access = new NodeAccess(ports.rpcUri(0), Optional.of(Files.readString(cookie).strip()));
@@ -67,8 +68,8 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
         }
     }
 
-    private static boolean takesPayments(NodeStatus status) {
-        Instant recent = Instant.now().minus(CAUGHT_UP);
+    private static boolean takesPayments(NodeStatus status, ForgedPace pace) {
+        Instant recent = Instant.now().minus(pace.interval().multipliedBy(CAUGHT_UP_SLOTS));
         return status.readiness().ready()
                 && status.payments().approves()
                 && status.chain().headTime().filter(recent::isBefore).isPresent();
@@ -159,7 +160,7 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
     private void measureWalletBalance() throws Exception {
         repeat(AgeMeasure.WALLET_BALANCE, () -> timeCli(ForgeChain.REWARDS, "wallet", "balance", "-o", "json"));
         long coins = JSON.readTree(output()).path("coins").asLong();
-        long forged = (long) ForgeChain.VOTERS * chain.blocks();
+        long forged = chain.pace().rewardCoins(chain.blocks());
         if (coins < forged) {
             throw CommandException.failed(
                     "benchmark aborted: %d coins in the balance, expected at least %d".formatted(coins, forged));

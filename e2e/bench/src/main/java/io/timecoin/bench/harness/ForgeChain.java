@@ -11,11 +11,11 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockKind;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
@@ -50,8 +50,8 @@ import java.util.stream.Stream;
 /**
  * Generates the stores of a network with a long chain of empty blocks, by signing them directly with the voters' keys.
  *
- * <p>The arguments are {@code FOLDER BLOCKS SIGNATURES}. It writes {@code genesis.json}, a key {@code NAME.pem} for
- * each name below, and a data directory for {@link #MEMBER} and for each {@link #voter}.
+ * <p>The arguments are {@code FOLDER BLOCKS SIGNATURES PACE}. It writes {@code genesis.json}, a key {@code NAME.pem}
+ * for each name below, and a data directory for {@link #MEMBER} and for each {@link #voter}.
  */
 public final class ForgeChain {
     public static final int VOTERS = 4;
@@ -62,15 +62,13 @@ public final class ForgeChain {
     /** A key outside the voter set, without data. */
     public static final String OBSERVER = "observer";
 
-    /** The key that receives all rewards: one coin for each voter and block. */
+    /** The key that receives all rewards: one coin for each voter and scheduled block. */
     public static final String REWARDS = "rewards";
 
     /** The key to which the genesis pays {@link #SMALL_WALLET_COINS}. */
     public static final String SMALL_WALLET = "small-wallet";
 
     public static final int SMALL_WALLET_COINS = 100;
-
-    private static final int BLOCK_INTERVAL_SECONDS = 2;
 
     /** Blocks per write batch, which share one disk sync. */
     private static final int BLOCKS_PER_WRITE = 500;
@@ -99,7 +97,7 @@ public final class ForgeChain {
     /** A block that has no certificate yet, with the new membership if the block changes it. */
     private record Built(Block block, ChainState after, List<UtxoChange> changes, Optional<Membership> membership) {}
 
-    private ForgeChain(Path folder, int blocks, Signatures signatures) {
+    private ForgeChain(Path folder, int blocks, Signatures signatures, ForgedPace pace) {
         this.folder = folder;
         this.blocks = blocks;
         this.firstSigned = signatures == Signatures.ALL ? 0 : blocks - ALWAYS_SIGNED;
@@ -108,10 +106,10 @@ public final class ForgeChain {
                 new Genesis(
                         "bench",
                         NetworkType.TESTNET,
-                        BLOCK_INTERVAL_SECONDS,
-                        Instant.now().getEpochSecond() - (long) blocks * BLOCK_INTERVAL_SECONDS,
+                        Math.toIntExact(pace.interval().toSeconds()),
+                        Instant.now().minus(pace.gap.multipliedBy(blocks)).getEpochSecond(),
                         AdmissionRule.CLOSED,
-                        RuleSet.FOURTH,
+                        pace.rules,
                         IntStream.range(0, VOTERS)
                                 .mapToObj(i ->
                                         new Member(signers.get(i).publicKey(), MasternodeTier.FREE, rewards, voter(i)))
@@ -128,7 +126,12 @@ public final class ForgeChain {
     /** Writes the genesis, the keys and the stores. */
     public static void main(String[] arguments) throws IOException, ConfigException {
         AmazonCorrettoCryptoProvider.install();
-        new ForgeChain(Path.of(arguments[0]), Integer.parseInt(arguments[1]), Signatures.valueOf(arguments[2])).write();
+        new ForgeChain(
+                        Path.of(arguments[0]),
+                        Integer.parseInt(arguments[1]),
+                        Signatures.valueOf(arguments[2]),
+                        ForgedPace.valueOf(arguments[3]))
+                .write();
     }
 
     /** Returns the name of a voter. Together, the voters continue the chain. */
@@ -176,7 +179,9 @@ public final class ForgeChain {
     }
 
     private Built buildNext() {
-        Block block = BlockBuilder.next(genesis, state, membership, new BlockTerms(genesis.rules()), List.of(), 0);
+        BlockKind kind = genesis.schedule().soonestAfter(state.time(), genesis.rules());
+        Block block =
+                BlockBuilder.next(genesis, state, membership, kind, new BlockTerms(genesis.rules()), List.of(), 0);
         List<UtxoChange> changes =
                 Utxo.createdBy(block.transactions().getFirst()).stream()
                         .<UtxoChange>map(UtxoChange.Created::new)

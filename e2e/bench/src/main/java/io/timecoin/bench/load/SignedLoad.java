@@ -66,12 +66,17 @@ public final class SignedLoad implements AutoCloseable {
     private volatile Optional<Throwable> lastFailure = Optional.empty();
 
     /**
-     * A network's response times under overload.
+     * A network's response times at a fixed rate.
      *
      * @param finalMillis for each finalized payment, the time since it was due to be sent
      * @param busyMillis the same for each rejected payment
      */
-    public record Overload(List<Double> finalMillis, List<Double> busyMillis) {}
+    public record Answers(List<Double> finalMillis, List<Double> busyMillis) {
+        /** Returns the share of the payments that were rejected, from 0 to 1. */
+        public double refusedShare() {
+            return (double) busyMillis.size() / (busyMillis.size() + finalMillis.size());
+        }
+    }
 
     /** A payment, ready to be sent. */
     private record Signed(Hash txid, Call<Hash> call) {}
@@ -164,12 +169,12 @@ public final class SignedLoad implements AutoCloseable {
     }
 
     /** Sends at a fixed rate until the time or the payments run out. The first node reports finality. */
-    public Overload offer(double rate, Duration time) throws InterruptedException, RpcException {
+    public Answers offer(double rate, Duration time) throws InterruptedException, RpcException {
         return offer(rate, time, BATCH);
     }
 
     /** Like {@link #offer(double, Duration)}, with this many payments in each batch. */
-    public Overload offer(double rate, Duration time, int batchSize) throws InterruptedException, RpcException {
+    public Answers offer(double rate, Duration time, int batchSize) throws InterruptedException, RpcException {
         sockets.getFirst().call(Calls.subscribeToFinality(List.of()));
         Queue<Double> finalMillis = new ConcurrentLinkedQueue<>();
         Queue<Double> busyMillis = new ConcurrentLinkedQueue<>();
@@ -191,7 +196,7 @@ public final class SignedLoad implements AutoCloseable {
         if (!answered.tryAcquire(sent, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw stalled();
         }
-        return new Overload(List.copyOf(finalMillis), List.copyOf(busyMillis));
+        return new Answers(List.copyOf(finalMillis), List.copyOf(busyMillis));
     }
 
     private List<Signed> nextBatch(int size) {

@@ -16,6 +16,10 @@ public final class PaymentBenchMetrics {
             new BenchMetric("median finality / round trip", TIMES, atMost(1.8));
     public static final BenchMetric SUSTAINED =
             new BenchMetric("peak throughput", "/s").withJsonName("final a second, as many as go");
+    public static final BenchMetric WARM = new BenchMetric("warm peak throughput", "/s");
+    public static final BenchMetric LOADED_FINALITY =
+            new BenchMetric("finality at 80 % of the warm peak, median", "ms");
+    public static final BenchMetric LOADED_REFUSED = new BenchMetric("rejected as BUSY at 80 % of the warm peak", "%");
     public static final BenchMetric FINALITY_SPREAD =
             new BenchMetric("finality at 100 payments/s, p99 / median", TIMES, atMost(4))
                     .withJsonName("finality at 100 a second, 99 % over median");
@@ -79,10 +83,20 @@ public final class PaymentBenchMetrics {
     public static final BenchMetric LATENCY_RATIO =
             new BenchMetric("median finality / baseline", TIMES, atMost(1))
                     .withJsonName("finality, median, of the peer's in the same round");
+    public static final BenchMetric WARM_RATIO = new BenchMetric("warm peak throughput / baseline", TIMES, atLeast(1));
+    public static final BenchMetric BASELINE_LOADED_LATENCY =
+            new BenchMetric("baseline latency at 80 % of its peak, median", "ms");
+    public static final BenchMetric LOADED_LATENCY_RATIO =
+            new BenchMetric("median finality / baseline, at 80 % of each peak", TIMES, atMost(1));
     public static final BenchMetric CHECKOUT_RATE = new BenchMetric("peak throughput of the other checkout", "/s");
     public static final BenchMetric CHECKOUT_RATE_RATIO = new BenchMetric("peak throughput / other checkout", TIMES);
+    public static final BenchMetric CHECKOUT_WARM = new BenchMetric("warm peak throughput of the other checkout", "/s");
+    public static final BenchMetric CHECKOUT_WARM_RATIO =
+            new BenchMetric("warm peak throughput / other checkout", TIMES);
     public static final BenchMetric CHECKOUT_FINALITY = new BenchMetric("median finality of the other checkout", "ms");
     public static final BenchMetric BUSY_RATIO = new BenchMetric("peak throughput, busy / defaults", TIMES);
+
+    public static final BenchMetric BUSY_WARM_RATIO = new BenchMetric("warm peak throughput, busy / defaults", TIMES);
 
     private PaymentBenchMetrics() {}
 }

@@ -2,6 +2,7 @@ package io.timecoin.bench.age;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.bench.harness.ForgedPace;
 import io.timecoin.bench.metrics.Cost;
 import io.timecoin.cli.context.StateFiles;
 import java.util.Map;
@@ -50,7 +51,7 @@ class AgeReportTest {
                                 AgeMeasure.SEND, new Cost(3, 1, 100, 0),
                                 AgeMeasure.SMALL_SEND, second));
 
-        assertThat(report.lines().stream().map(line -> line.replaceAll(" {2,}", " | ")))
+        assertThat(report.lines(ForgedPace.SCHEDULED).stream().map(line -> line.replaceAll(" {2,}", " | ")))
                 .containsExactly(
                         "1,000 → 10,000 blocks, with 4,000 → 40,000 reward coins on one address",
                         "STEP | TIME (s) | CPU (s) | MEMORY (MB) | DISK (MB) | GROWTH | CPU A BLOCK | AT MOST | HOLDS",
