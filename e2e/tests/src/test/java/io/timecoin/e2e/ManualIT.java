@@ -70,6 +70,10 @@ class ManualIT {
                 restore(command, phrase);
                 continue;
             }
+            if (command.text().contains("change-passphrase")) {
+                changePassphraseAndBack(command);
+                continue;
+            }
             if (command.text().contains("leave --name")) {
                 awaitMasternode("mine", false);
                 shell.succeed("./time-cli masternode join --key mine.pem --tier Free --name mine");
@@ -88,6 +92,14 @@ class ManualIT {
                 awaitMasternode("mine", true);
             }
         }
+    }
+
+    /** The rest of the page types the usual passphrase. */
+    private void changePassphraseAndBack(PageCommand command) {
+        String other = "another one of the reader\n";
+        shell.type(command.text(), Map.of("New passphrase: ", other, "Repeat the passphrase: ", other)).succeeded();
+        assertThat(shell.type("./time-cli wallet words").exitCode()).as("with the old passphrase").isNotZero();
+        shell.type(command.text(), Map.of("Passphrase: ", other)).succeeded();
     }
 
     /** Pastes the numbered rows, and the empty line that the prompt asks for. */
