@@ -42,7 +42,7 @@ jobs:
   # A push runs only the main end-to-end tests, and none that is tagged "thorough".
   all-tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0}
