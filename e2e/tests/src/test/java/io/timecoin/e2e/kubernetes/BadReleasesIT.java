@@ -27,11 +27,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With every default, releases that pass the first checks of a rollout are rolled back without help. */
+/**
+ * With every default, releases that pass the first checks of a rollout are rolled back without help. It mostly waits,
+ * and so starts well before {@link WorkersIT}, which cannot have the machine to itself until this class has ended.
+ */
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(6)
+@Order(4)
 class BadReleasesIT {
     private static final String CHECK =
             """
