@@ -42,6 +42,9 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
 
     private static final int MASTERNODES = 4;
 
+    /** The last rule set without extra blocks, which would empty the mempool every five seconds. */
+    private static final RuleSet RULES = RuleSet.FOURTH;
+
     /** Payments of one input and one output, slightly more than a block holds. */
     private static final int FILL = 17_600;
 
@@ -60,20 +63,27 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
     /** Time for the network to start, after which a block completes its rollout. */
     private static final Duration FIRST_SLOT_AFTER = Duration.ofSeconds(30);
 
+    /** The coins are normally in the next block. */
+    private static final int COIN_SLOTS = 8;
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(30);
 
     void run() throws IOException, InterruptedException, RpcException, WalletException {
         Instant genesis = now().plus(FIRST_SLOT_AFTER).minus(interval.multipliedBy(2)).truncatedTo(ChronoUnit.SECONDS);
         try {
-            Path file = Files.writeString(sandbox.folder().resolve("full-block.yaml"), manifest(genesis));
-            sandbox.seconds("up", file.toString(), "--port-base=" + PortBlock.anyFree(MASTERNODES).base());
+            Path file = Files.writeString(sandbox.folder().resolve("full-block.yaml"), manifest(interval, genesis));
+            String ports = "--port-base=" + PortBlock.anyFree(MASTERNODES).base();
+            sandbox.seconds("up", file.toString(), ports);
+            // Nodes that started without blocks would activate the next rule set at the next slot, others after a day.
+            sandbox.seconds("down");
+            sandbox.seconds("up", file.toString(), ports);
             LocalFunds funds = sandbox.funds();
             sandbox.progress("signing payments");
             try (SignedLoad load = SignedLoad.sign(funds, FILL + SPARE);
                     RpcClient node = funds.client()) {
                 load.connect(funds);
-                long height = awaitCoinsAndRules(node) + 1;
+                long height = awaitCoins(node) + 1;
                 sandbox.progress("filling the mempool");
                 load.saturate(FILL);
                 measure(load, genesis.plus(interval.multipliedBy(height)));
@@ -84,14 +94,13 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
         }
     }
 
-    /** Waits for a block after which the coins are confirmed and the newest rule set is active; returns its height. */
-    private long awaitCoinsAndRules(RpcClient node) throws RpcException, InterruptedException {
-        sandbox.progress("waiting for the newest rule set");
-        Instant end = now().plus(interval.multipliedBy(2L * RuleSet.NEWEST.number()));
-        while (call(node, Calls.rules()).inForce() < RuleSet.NEWEST.number()
-                || !call(node, Calls.mempool()).isEmpty()) {
+    /** Waits for the block that confirms the coins, and returns its height. */
+    private long awaitCoins(RpcClient node) throws RpcException, InterruptedException {
+        sandbox.progress("waiting for the block with the coins");
+        Instant end = now().plus(interval.multipliedBy(COIN_SLOTS));
+        while (!call(node, Calls.mempool()).isEmpty()) {
             if (now().isAfter(end)) {
-                throw CommandException.failed("benchmark aborted: the coins or the newest rule set are in no block");
+                throw CommandException.failed("benchmark aborted: the coins are in no block");
             }
             Thread.sleep(POLL_INTERVAL);
         }
@@ -134,19 +143,19 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
         }
     }
 
-    private String manifest(Instant genesis) {
+    static String manifest(Duration interval, Instant genesis) {
         return """
         apiVersion: time-coin.io/v1alpha1
         kind: TimeNetwork
         metadata: {name: full-block}
         spec:
           image: %s
-          chain: {network: Testnet, blockInterval: %ds, genesisTime: "%s", admission: Free}
+          chain: {network: Testnet, blockInterval: %ds, genesisTime: "%s", admission: Free, firstRuleSet: %d}
           masternodes: [{name: gold, tier: Gold, replicas: %d}]
           rollout:
             gates: {handshakes: {stableFor: 4s}, interval: 1s}
         """
-                .formatted(Benchmark.IMAGE, interval.toSeconds(), genesis, MASTERNODES);
+                .formatted(Benchmark.IMAGE, interval.toSeconds(), genesis, RULES.number(), MASTERNODES);
     }
 
     private static <T> T call(RpcClient node, Call<T> call) throws RpcException, InterruptedException {
