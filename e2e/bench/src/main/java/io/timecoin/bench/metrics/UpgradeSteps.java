@@ -28,7 +28,7 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
     private static final double MAX_MULTIPLE = 1.4;
     private static final Pattern TOTAL = Pattern.compile(" in (\\S+);");
     private static final Pattern LOG_TIME = Pattern.compile("\\{\"timestamp\":(\\d+),");
-    private static final Pattern JVM_START = Pattern.compile("\"millisSinceProcessStart\":\"(\\d+)");
+    private static final Pattern JVM_START = Pattern.compile("\"millisSinceProcessStart\":(\\d+)");
 
     /** The steps of a wave that restarts one masternode. */
     public record Wave(

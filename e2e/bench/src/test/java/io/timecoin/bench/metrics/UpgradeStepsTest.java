@@ -24,11 +24,11 @@ class UpgradeStepsTest {
             2027-01-04T10:00:47.200Z RolloutComplete: time-node:round-1 runs on 2 masternodes after 2 waves in 47.2s; 0 slots missed
             {"timestamp":1799056832500,"level":"INFO","loggerName":"consensus","kvpList": [{"because":"NOW"}],"formattedMessage":"stopping","throwable":null}
             {"timestamp":1799056808800,"level":"INFO","loggerName":"consensus","kvpList": [{"because":"NOW"}],"formattedMessage":"stopping","throwable":null}
-            {"timestamp":1799056814000,"level":"INFO","loggerName":"node","kvpList": [{"name":"gold-0"},{"millisSinceProcessStart":"2200"}],"formattedMessage":"node started","throwable":null}
+            {"timestamp":1799056814000,"level":"INFO","loggerName":"node","kvpList": [{"name":"gold-0"},{"millisSinceProcessStart":2200}],"formattedMessage":"node started","throwable":null}
             {"timestamp":1799056814900,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-1"}],"formattedMessage":"handshake completed","throwable":null}
             {"timestamp":1799056818200,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-2"}],"formattedMessage":"handshake completed","throwable":null}
             {"timestamp":1799056836500,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-1"}],"formattedMessage":"handshake completed","throwable":null}
-            {"timestamp":1799056836000,"level":"INFO","loggerName":"node","kvpList": [{"name":"gold-1"},{"millisSinceProcessStart":"900"}],"formattedMessage":"node started","throwable":null}
+            {"timestamp":1799056836000,"level":"INFO","loggerName":"node","kvpList": [{"name":"gold-1"},{"millisSinceProcessStart":900}],"formattedMessage":"node started","throwable":null}
             {"timestamp":1799056836600,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-0"}],"formattedMessage":"handshake completed","throwable":null}
             """
                     .lines()
