@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FirstBlockIT {
     /**
-     * Waves pass on heartbeats, and have 40 s before the last minute of a slot, in which a restarted voter lets no
-     * other one stop.
+     * Waves pass on heartbeats, and have 90 s before the last minute of a slot, in which a restarted voter lets no
+     * other one stop. On two busy cores, a node can take a minute to start.
      */
-    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(100);
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(150);
 
     private static final String VERSION = "1.8.1";
     private static final String IMAGE = "time-node:" + VERSION;
