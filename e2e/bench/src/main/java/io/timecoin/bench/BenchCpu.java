@@ -11,7 +11,6 @@ import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
@@ -85,7 +84,7 @@ final class BenchCpu extends Benchmark {
                     UnsupervisedNetwork.start(sandbox.context(), variants, folder, BLOCK_INTERVAL, RuleSet.FOURTH)) {
                 measure(network, variants, reference);
             }
-            StateFiles.deleteTree(folder);
+            sandbox.delete(folder);
             // The first node also creates the coins, which warms it up.
             Collections.rotate(variants, 1);
         }

@@ -7,7 +7,6 @@ import io.timecoin.bench.harness.Subprocess;
 import io.timecoin.bench.metrics.NodeScrape;
 import io.timecoin.bench.metrics.PaymentBenchMetrics;
 import io.timecoin.bench.metrics.Samples;
-import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.load.CoinSupply;
@@ -56,7 +55,7 @@ record LargeUtxoSetRound(BenchSandbox sandbox, Image image, Samples samples) {
         samples.add(PaymentBenchMetrics.SNAPSHOT_VERIFY, verify);
         samples.add(PaymentBenchMetrics.SNAPSHOT_IMPORT, restore);
         samples.add(PaymentBenchMetrics.SNAPSHOT, export + verify + restore);
-        StateFiles.deleteTree(folder);
+        sandbox.delete(folder);
     }
 
     private double seconds(NodeFolder node, String... command) throws IOException, InterruptedException {

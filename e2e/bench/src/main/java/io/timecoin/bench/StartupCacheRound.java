@@ -8,7 +8,6 @@ import io.timecoin.bench.metrics.Samples;
 import io.timecoin.bench.metrics.StartupBenchMetrics;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
-import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
@@ -57,7 +56,7 @@ record StartupCacheRound(BenchSandbox sandbox, Samples samples) {
             // After SIGTERM, they would wait for each other to keep the quorum.
             network.processes().forEach(ProcessHandle::destroyForcibly);
         }
-        StateFiles.deleteTree(folder);
+        sandbox.delete(folder);
     }
 
     /** Waits until a node reports that it is ready, and returns the CPU seconds that it has used by then. */

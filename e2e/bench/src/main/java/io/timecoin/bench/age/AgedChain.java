@@ -9,7 +9,6 @@ import io.timecoin.bench.metrics.Cost;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.PortBlock;
-import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
@@ -56,7 +55,7 @@ public record AgedChain(
             ClientCosts.measure(this);
         }
         NodeCosts.measure(this);
-        StateFiles.deleteTree(folder());
+        sandbox.delete(folder());
     }
 
     Path folder() {

@@ -4,7 +4,6 @@ import io.timecoin.bench.harness.ForgeChain;
 import io.timecoin.bench.harness.UnsupervisedNodes;
 import io.timecoin.bench.metrics.Cost;
 import io.timecoin.cli.context.PortBlock;
-import io.timecoin.cli.context.StateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +41,7 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
         Path observer = place(ForgeChain.OBSERVER);
         if (isSelected(AgeStep.RESTORE)) {
             run(AgeMeasure.RESTORE, ForgeChain.OBSERVER, observer, "restore", backup.toString());
-            StateFiles.deleteTree(observer);
+            chain.sandbox().delete(observer);
         }
         if (isSelected(AgeStep.SNAPSHOT)) {
             Path file = place("snapshot");
@@ -83,7 +82,7 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
             cost = Cost.soFar(observer.toHandle(), start);
         }
         add(AgeMeasure.SYNC, cost, place(ForgeChain.OBSERVER));
-        StateFiles.deleteTree(place(ForgeChain.OBSERVER));
+        chain.sandbox().delete(place(ForgeChain.OBSERVER));
     }
 
     /** Runs a data command of a node, which writes the result to this place. */

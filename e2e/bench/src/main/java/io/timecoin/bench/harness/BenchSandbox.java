@@ -18,15 +18,21 @@ import io.timecoin.timenet.state.Networks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Isolates a benchmark from the user's networks with its own directories and ports. The output of commands is kept out
  * of the results.
+ *
+ * @param teardown held while a command starts, networks or files are removed, or logs are copied, because after an
+ *     interrupt the benchmark runs on beside the shutdown hook. It is fair, so that a waiting hook comes next
  */
-public record BenchSandbox(CliContext context, Path folder) implements AutoCloseable {
+public record BenchSandbox(CliContext context, Path folder, Lock teardown) implements AutoCloseable {
     public static final String DEFAULT = "manifests/networks/testnet.yaml";
 
     /** The default network with the manual's settings for a busy node. */
@@ -35,17 +41,22 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
     /** Where {@link CliContext#in} keeps the local networks. */
     private static final String STATE = "state";
 
+    /** Time for a program to remove its own files after an interrupt. A masternode would wait minutes for a quorum. */
+    private static final Duration GRACE = Duration.ofSeconds(3);
+
     public static BenchSandbox of(CliContext context) throws IOException {
         Path folder = Files.createTempDirectory("timenet-bench-");
-        BenchSandbox sandbox = new BenchSandbox(context.in(folder), folder);
+        BenchSandbox sandbox = new BenchSandbox(context.in(folder), folder, new ReentrantLock(true));
         Runtime.getRuntime().addShutdownHook(new Thread(sandbox::cleanUpAfterInterrupt, "end of the benchmark"));
         return sandbox;
     }
 
     /** Cleans up after an interrupted benchmark, so that no orphaned process remains. */
     private void cleanUpAfterInterrupt() {
+        // It is never released, so that the benchmark writes no logs into the deleted folder before the JVM halts.
+        teardown.lock();
         if (Files.exists(folder)) {
-            ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+            Subprocess.stop(ProcessHandle.current().descendants().toList(), GRACE);
             if (Files.exists(folder.resolve(STATE))) {
                 down();
             }
@@ -75,7 +86,8 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
                         Optional.of(checkout.toAbsolutePath()),
                         context.clock(),
                         context.terminal()),
-                folder);
+                folder,
+                teardown);
     }
 
     /** Returns the variables of the nodes of {@link #BUSY}. */
@@ -118,12 +130,18 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
 
     /** Removes the network. Its logs stay in the sandbox, because a round also ends here when it fails. */
     public void down() {
-        setLogsAside();
-        TimenetCommand.commandLine(context).execute("down", "--data");
+        tearDown(() -> {
+            setLogsAside();
+            TimenetCommand.commandLine(context).execute("down", "--data");
+        });
     }
 
     /** Saves the logs of the running local networks for {@link #keepLogs}, in place of those of earlier ones. */
     public void setLogsAside() {
+        tearDown(this::copyLogsAside);
+    }
+
+    private void copyLogsAside() {
         Path aside = folder.resolve("last-network");
         StateFiles.deleteTree(aside);
         try {
@@ -135,6 +153,10 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
 
     /** Copies all logs to a folder that outlives the sandbox, and names it. */
     public void keepLogs() {
+        tearDown(this::copyLogsOut);
+    }
+
+    private void copyLogsOut() {
         try {
             if (!NodeLogs.below(folder).isEmpty()) {
                 Path kept = Files.createTempDirectory("timenet-bench-logs-");
@@ -157,7 +179,12 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
 
     /** Starts a command through the launcher, as a user would. */
     public Process start(String... arguments) throws IOException {
-        return command("timenet", arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        teardown.lock();
+        try {
+            return command("timenet", arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        } finally {
+            teardown.unlock();
+        }
     }
 
     /** Prepares a run of one of the checkout's launchers in this sandbox. */
@@ -170,8 +197,25 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
         return command;
     }
 
+    /** Deletes a folder of this sandbox with all that is in it. */
+    public void delete(Path tree) {
+        tearDown(() -> StateFiles.deleteTree(tree));
+    }
+
     @Override
-    public synchronized void close() {
-        StateFiles.deleteTree(folder);
+    public void close() {
+        delete(folder);
+    }
+
+    private void tearDown(Runnable step) {
+        teardown.lock();
+        try {
+            step.run();
+        } finally {
+            teardown.unlock();
+        }
+        // If an interrupt came during the step, the benchmark stops here instead of beginning its next round.
+        teardown.lock();
+        teardown.unlock();
     }
 }

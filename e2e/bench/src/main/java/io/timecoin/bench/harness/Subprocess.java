@@ -1,14 +1,20 @@
 package io.timecoin.bench.harness;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Distribution;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Runs the parts of a benchmark that need their own process. */
 public final class Subprocess {
+    /** A killed process may first have to finish a write to a slow disk. */
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
+
     private Subprocess() {}
 
     /** Runs a main class of this module in a separate JVM; see {@link #run}. */
@@ -48,6 +54,16 @@ public final class Subprocess {
             return lines;
         } finally {
             process.destroyForcibly();
+        }
+    }
+
+    /** Asks the processes to end and waits for that, but kills those that outlast the grace period. */
+    static void stop(List<ProcessHandle> processes, Duration grace) {
+        BooleanSupplier ended = () -> processes.stream().noneMatch(ProcessHandle::isAlive);
+        processes.forEach(ProcessHandle::destroy);
+        if (!Poller.until(grace, ended)) {
+            processes.forEach(ProcessHandle::destroyForcibly);
+            Poller.until(KILL_TIMEOUT, ended);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.timecoin.bench.harness;
 
-import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
@@ -107,9 +106,6 @@ public final class UnsupervisedNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.forEach(Process::destroy);
-        if (!Poller.until(STOP_TIMEOUT, () -> processes.stream().noneMatch(Process::isAlive))) {
-            processes.forEach(Process::destroyForcibly);
-        }
+        Subprocess.stop(processes.stream().map(Process::toHandle).toList(), STOP_TIMEOUT);
     }
 }
