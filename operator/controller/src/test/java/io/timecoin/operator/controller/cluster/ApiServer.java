@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,9 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
 
     private static final Path CRD = Path.of("../../crds/timenetworks.time-coin.io.yaml");
 
+    /** On two busy cores, a list of 100 networks can take longer than the client's default of 10 s. */
+    private static final Duration ADMIN_TIMEOUT = Duration.ofMinutes(2);
+
     /** A running server. */
     public static final class Running implements AutoCloseable {
         private final Path programs;
@@ -47,7 +51,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             AmazonCorrettoCryptoProvider.install();
             try {
                 server = new ControlPlane(programs);
-                admin = client();
+                admin = patientClient();
                 admin.load(Files.newInputStream(CRD)).create();
                 awaitCrd();
                 watches = new Watches(admin);
@@ -83,6 +87,13 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         /** A new admin client. */
         public KubernetesClient client() {
             return TestClients.builder(Config.fromKubeconfig(server.kubeconfig())).build();
+        }
+
+        /** Only this client waits longer: the others also serve the operator under test. */
+        private KubernetesClient patientClient() {
+            Config config = Config.fromKubeconfig(server.kubeconfig());
+            config.setRequestTimeout(Math.toIntExact(ADMIN_TIMEOUT.toMillis()));
+            return TestClients.builder(config).build();
         }
 
         /** A new client that impersonates a service account. */
