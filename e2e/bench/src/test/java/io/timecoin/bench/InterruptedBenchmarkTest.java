@@ -15,9 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class InterruptedBenchmarkTest {
     private static final String RUNNING = "running";
+    private static final String NEXT_ROUND = "next round";
 
     @Test
-    void itLeavesNoProcessNoFileAndNoStackTrace(@TempDir Path temporary) throws Exception {
+    void itDoesNotGoOnAndLeavesNoProcessOrFile(@TempDir Path temporary) throws Exception {
         Process benchmark =
                 new ProcessBuilder(
                                 CliContext.ofProcess().java().toString(),
@@ -34,7 +35,9 @@ class InterruptedBenchmarkTest {
             // Unlike the Process, its handle leaves the output open.
             benchmark.toHandle().destroy();
 
-            assertThat(output.lines().toList()).noneMatch(line -> line.contains("Exception"));
+            assertThat(output.lines().toList())
+                    .doesNotContain(NEXT_ROUND)
+                    .noneMatch(line -> line.contains("Exception"));
             assertThat(children).hasSize(2).noneMatch(ProcessHandle::isAlive);
             assertThat(temporary).isEmptyDirectory();
         } finally {
@@ -44,17 +47,11 @@ class InterruptedBenchmarkTest {
 
     /** Like a real benchmark, it cleans up once the interrupt has ended its command. */
     static final class Interrupted {
-        /** So many that the two cleanups overlap, unless they exclude each other. */
-        private static final int LOGS = 2_000;
-
         private Interrupted() {}
 
         static void main() throws Exception {
             try (BenchSandbox sandbox = BenchSandbox.of(CliContext.ofProcess())) {
-                Path logs = Files.createDirectories(sandbox.context().directories().stateHome().resolve("gold-0"));
-                for (int i = 0; i < LOGS; i++) {
-                    Files.writeString(logs.resolve("node.log." + i), "");
-                }
+                Files.createDirectories(sandbox.context().directories().stateHome());
                 // Like a masternode that waits for a quorum, it does not end when it is asked to.
                 Process stubborn = new ProcessBuilder("sh", "-c", "trap '' TERM; echo; exec sleep 600").start();
                 assertThat(stubborn.getInputStream().read()).isEqualTo('\n');
@@ -62,6 +59,7 @@ class InterruptedBenchmarkTest {
                 System.out.println(RUNNING);
                 command.waitFor();
                 sandbox.down();
+                System.out.println(NEXT_ROUND);
             }
         }
     }
