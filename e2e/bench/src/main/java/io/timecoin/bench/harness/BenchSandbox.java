@@ -208,14 +208,17 @@ public record BenchSandbox(CliContext context, Path folder, Lock teardown) imple
     }
 
     private void tearDown(Runnable step) {
+        exclusively(step);
+        // If an interrupt came during the step, the benchmark stops here instead of beginning its next round.
+        exclusively(() -> {});
+    }
+
+    private void exclusively(Runnable step) {
         teardown.lock();
         try {
             step.run();
         } finally {
             teardown.unlock();
         }
-        // If an interrupt came during the step, the benchmark stops here instead of beginning its next round.
-        teardown.lock();
-        teardown.unlock();
     }
 }
